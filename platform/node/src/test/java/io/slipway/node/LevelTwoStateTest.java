@@ -10,7 +10,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
-import io.slipway.scheduler.http.Snapshot;
+import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;

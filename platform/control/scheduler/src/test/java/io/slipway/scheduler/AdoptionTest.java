@@ -13,7 +13,7 @@ import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.slipway.marathonapi.PodSpecs;
 import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskInfo;
-import io.slipway.scheduler.http.SchedulerApi.KillMode;
+import io.slipway.scheduler.operations.SchedulerApi.KillMode;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.slipway.endpoints.ProxyKind;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.PathId;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import io.slipway.scheduler.release.Stage.Phase;

@@ -7,7 +7,7 @@ import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.ReadinessResult;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

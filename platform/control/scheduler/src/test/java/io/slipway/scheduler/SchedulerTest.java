@@ -15,9 +15,9 @@ import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.Call;
 import io.slipway.scheduler.FakeTasks.Behaviour;
 import io.slipway.scheduler.FakeTasks.FakeTask;
-import io.slipway.scheduler.http.SchedulerApi.AppMode;
-import io.slipway.scheduler.http.SchedulerApi.Deployment;
-import io.slipway.scheduler.http.SchedulerApi.KillMode;
+import io.slipway.scheduler.operations.SchedulerApi.AppMode;
+import io.slipway.scheduler.operations.SchedulerApi.Deployment;
+import io.slipway.scheduler.operations.SchedulerApi.KillMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -513,7 +513,7 @@ class SchedulerTest {
                 .updateApps(
                         List.of(update("/web", "{" + SLEEP + "}")),
                         AppMode.CREATE,
-                        new io.slipway.scheduler.http.SchedulerApi.Options(false, true)));
+                        new io.slipway.scheduler.operations.SchedulerApi.Options(false, true)));
         assertThat(plan.id()).isNull();
         assertThat(plan.steps()).hasSize(2);
         assertThat(cluster.snapshot().root().allApps()).isEmpty();

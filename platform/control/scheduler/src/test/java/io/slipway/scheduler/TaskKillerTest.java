@@ -8,7 +8,7 @@ import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.Call;
-import io.slipway.scheduler.http.SchedulerApi.KillMode;
+import io.slipway.scheduler.operations.SchedulerApi.KillMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.slipway.scheduler.TestCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.marathonapi.Task;
-import io.slipway.scheduler.http.SchedulerApi.KillMode;
+import io.slipway.scheduler.operations.SchedulerApi.KillMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -38,7 +38,7 @@ import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.pem.Pem;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.services.http.ServicePaths;
 import io.slipway.topology.NodeNetwork;
 import io.slipway.topology.names.NodeDns;

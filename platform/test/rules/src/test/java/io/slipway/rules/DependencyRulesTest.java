@@ -272,6 +272,19 @@ class DependencyRulesTest {
     }
 
     @Test
+    void theSchedulerDoesNotDependOnItsRoutes() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.slipway.scheduler..")
+                .and()
+                .resideOutsideOfPackage("io.slipway.scheduler.http..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.slipway.scheduler.http..")
+                .check(classes);
+    }
+
+    @Test
     void httpClientsComeFromWebClient() {
         // UrlTransport makes commands start faster; the others run without runtime on their class path.
         onlyFrom(

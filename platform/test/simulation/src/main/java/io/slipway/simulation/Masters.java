@@ -4,7 +4,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.replication.LogChannel;
 import io.slipway.runtime.testing.ClockError;
 import io.slipway.runtime.testing.SimulatedTime;
-import io.slipway.scheduler.http.Snapshot;
+import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.simulation.log.CrashPoints;
 import io.slipway.simulation.log.Flaw;
 import io.slipway.simulation.log.LogChecker;

@@ -14,7 +14,7 @@ import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -4,6 +4,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.time.Clock;
+import io.slipway.scheduler.snapshot.Snapshot;
 import java.util.List;
 import java.util.function.Consumer;
 

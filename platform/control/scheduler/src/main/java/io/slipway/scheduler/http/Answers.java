@@ -8,6 +8,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.operations.SchedulerApi;
 
 /** Builds the API's responses. */
 final class Answers {

@@ -7,6 +7,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.MarathonFields;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 

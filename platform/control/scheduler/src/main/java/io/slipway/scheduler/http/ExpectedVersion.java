@@ -5,6 +5,7 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

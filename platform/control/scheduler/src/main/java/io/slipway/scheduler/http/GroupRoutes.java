@@ -16,6 +16,8 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.scheduler.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

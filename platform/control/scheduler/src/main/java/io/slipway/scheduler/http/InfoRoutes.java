@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 

@@ -15,6 +15,7 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.events.EventHub;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

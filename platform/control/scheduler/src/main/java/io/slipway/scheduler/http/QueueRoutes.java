@@ -7,6 +7,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.QueueJson;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.concurrent.CompletableFuture;
 
 /**

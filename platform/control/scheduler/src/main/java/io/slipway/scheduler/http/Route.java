@@ -10,6 +10,8 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.scheduler.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

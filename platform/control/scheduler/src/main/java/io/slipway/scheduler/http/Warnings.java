@@ -9,6 +9,7 @@ import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.UnknownField;
 import io.slipway.scheduler.app.ServiceNameOwners;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-/** The Marathon v2 API over HTTP: routes, bodies and status codes, and the interface to the scheduler behind it. */
+/** The Marathon v2 API over HTTP: routes, bodies and status codes. */
 @NullMarked
 package io.slipway.scheduler.http;
 

@@ -12,7 +12,6 @@ import io.slipway.marathonapi.Staging;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
-import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.Split;

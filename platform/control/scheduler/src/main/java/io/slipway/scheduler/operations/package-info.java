@@ -1,4 +1,4 @@
-/** Decides requests of the API. */
+/** The requests that the scheduler accepts, and how it decides them. Nothing here depends on HTTP. */
 @NullMarked
 package io.slipway.scheduler.operations;
 

@@ -22,7 +22,6 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.group.GroupHistory;
-import io.slipway.scheduler.http.Snapshot;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;

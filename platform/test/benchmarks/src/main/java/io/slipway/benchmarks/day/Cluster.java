@@ -13,7 +13,7 @@ import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.PathId;
-import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

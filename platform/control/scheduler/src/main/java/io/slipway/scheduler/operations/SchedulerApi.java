@@ -1,4 +1,4 @@
-package io.slipway.scheduler.http;
+package io.slipway.scheduler.operations;
 
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.ChangeReview;
@@ -9,6 +9,7 @@ import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.Task;
 import io.slipway.scheduler.deployment.Answered;
+import io.slipway.scheduler.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;

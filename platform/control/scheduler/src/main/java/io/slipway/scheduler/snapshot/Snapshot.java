@@ -1,4 +1,4 @@
-package io.slipway.scheduler.http;
+package io.slipway.scheduler.snapshot;
 
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.AppDefinition;
