@@ -11,13 +11,12 @@ import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which framework is offered which resources: weighted dominant resource fairness, level by level over the
  * hierarchy of roles, then over the frameworks of a role.
  *
- * <p>All free resources of an agent go to the first framework that can have them. In a small cluster an agent can be
+ * <p>All free resources of an agent go to the first framework that can have them ({@link OfferRules}). In a small cluster an agent can be
  * divided among several ({@link OfferSplitter}). A role gets unreserved resources and those reserved for it.
  *
  * <p>Event driven: each event marks the agents and frameworks that it affects, and {@link #allocate} checks only these.
@@ -27,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Deterministic; not thread-safe: owned by the master's loop. Times are nanoseconds of any one clock.
  */
 public final class Allocator {
-    /** Up to this many holders are checked one by one; for more, searching all in sorted order is faster. */
-    private static final int FEW = 8;
-
     /**
      * Limits how often roles restricted by quotas are checked on all agents again: this pause for each agent. It also
      * slows down a framework that declines the rest of its limit on one agent after the other.
@@ -46,7 +42,8 @@ public final class Allocator {
     private final DrfSorter sorter;
     private final Quotas quotas;
     private final Loans loans;
-    private final KeptAgents kept = new KeptAgents();
+    private final KeptAgents kept;
+    private final OfferRules rules;
     /** With quotas, each cycle starts after the agent with the latest grant, so that all agents get their turn. */
     private String last = "";
 
@@ -57,6 +54,8 @@ public final class Allocator {
         this.sorter = new DrfSorter(config);
         this.quotas = new Quotas(config);
         this.loans = new Loans(config, quotas);
+        this.kept = new KeptAgents(agents, sorter, quotas, candidates::agent);
+        this.rules = new OfferRules(config, sorter, quotas, loans, offerFilters, kept);
     }
 
     /** Replaces all quotas. A role that is not in {@code all} has none. */
@@ -111,7 +110,7 @@ public final class Allocator {
 
     /** The free resources of an agent that reservations, claims and quotas allow a holder. */
     public Resources available(Holder holder, String agent) {
-        return AgentEntry.unlessClaimed(offerable(agent(agent), holder.role()), holder.framework());
+        return AgentEntry.unlessClaimed(rules.offerable(agent(agent), holder.role()), holder.framework());
     }
 
     /** Why quotas allow a role no further offers, as messages; empty if they do. */
@@ -320,18 +319,8 @@ public final class Allocator {
 
     /** The holder launched a task on the agent. */
     public void started(Holder holder, String agent, long nowNanos) {
-        Account.OfHolder account = sorter.waiting(holder);
-        if (account != null) {
-            account.declined = Resources.EMPTY;
-        }
-        kept.forget(holder);
-        AgentEntry entry = agents.get(agent);
-        if (entry != null) {
-            entry.started(holder, nowNanos, nowNanos - KeptAgents.MOST_NANOS);
-        }
-        if (holder.equals(kept.holder(agent))) {
-            endKeeping(agent, true, nowNanos);
-        }
+
+        kept.started(holder, agent, nowNanos);
     }
 
     /**
@@ -342,75 +331,21 @@ public final class Allocator {
     public void declined(Holder holder, String agent, Resources resources, long nowNanos) {
         Account.OfHolder account = sorter.waiting(holder);
         AgentEntry entry = agents.get(agent);
-        if (account == null || entry == null || !config.isEnough(resources)) {
-            return;
+        if (account != null && entry != null && config.isEnough(resources)) {
+            kept.declined(account, entry, resources, nowNanos);
         }
-        boolean again = account.hasDeclined(resources);
-        account.declined = resources;
-        boolean more = entry.held.keySet().stream().anyMatch(other -> sorter.isBehind(other, account));
-        if (holder.equals(kept.holder(agent))) {
-            if (!more) {
-                endKeeping(agent, false, nowNanos);
-            }
-        } else if (more
-                && again
-                && !account.quantities.isMostlyBorrowed()
-                && !quotas.isExhaustedBy(holder.role(), resources)
-                && entry.isMostlyUsed()
-                && kept.canKeep(account, agents.size(), nowNanos)) {
-            kept.keep(roomiest(entry, account, nowNanos), account, nowNanos);
-        }
-    }
-
-    /** The agent where most may become free for the holder; {@code first} if no other has more. */
-    private AgentEntry roomiest(AgentEntry first, Account.OfHolder account, long nowNanos) {
-        long since = nowNanos - KeptAgents.MOST_NANOS;
-        AgentEntry best = first;
-        double most = first.expectedRoom(other -> sorter.isBehind(other, account), since);
-        for (AgentEntry agent : agents.values()) {
-            boolean isOpen = agent.active && agent.isMostlyUsed() && kept.holder(agent.id) == null;
-            double room = isOpen ? agent.expectedRoom(other -> sorter.isBehind(other, account), since) : 0;
-            if (room > most) {
-                best = agent;
-                most = room;
-            }
-        }
-        return best;
-    }
-
-    private void endKeeping(String agent, boolean started, long nowNanos) {
-        kept.end(agent, started, nowNanos);
-        candidates.agent(agent);
     }
 
     /** Whether another framework waits that could be offered these resources of {@code by}. */
     public boolean isWantedByOthers(Holder by, String agent, Resources resources, long nowNanos) {
         AgentEntry entry = agents.get(agent);
-        if (entry == null || !entry.active) {
-            return false;
-        }
-        for (Account.OfRole role : sorter.sorted()) {
-            Resources visible = AgentEntry.visible(resources, role.name());
-            Resources offered = quotas.isNone() ? visible : quotas.cut(role.name(), visible);
-            for (Account.OfHolder account : role.waiting) {
-                if (!account.holder.framework().equals(by.framework())
-                        && canGet(
-                                account,
-                                entry,
-                                loans.isWaiting(account.holder) ? offered : Revocable.ordinary(offered),
-                                offerFilters.on(agent).get(account.holder),
-                                nowNanos)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return entry != null && entry.active && rules.isWantedByOthers(by, entry, resources, nowNanos);
     }
 
     /** Grants free resources where something has changed since the last call, and allocates them. */
     public List<Grant> allocate(long nowNanos) {
         offerFilters.expire(nowNanos, candidates::pair);
-        kept.expire(agents, nowNanos, candidates::agent);
+        kept.expire(nowNanos);
         recheckRestrictedRoles(nowNanos);
         List<Grant> grants = new ArrayList<>();
         NavigableSet<String> marked = candidates.agents(agents);
@@ -430,6 +365,18 @@ public final class Allocator {
                 allocate(agent, nowNanos, grants);
             }
         }
+    }
+
+    private void allocate(AgentEntry agent, long nowNanos, List<Grant> grants) {
+        Map<Holder, Resources> granted = new LinkedHashMap<>();
+        Account.OfHolder next;
+        while ((next = rules.next(agent, candidates, nowNanos)) != null) {
+            Resources offered = rules.part(agent, next, nowNanos);
+            take(agent, next.holder, offered);
+            granted.merge(next.holder, offered, Resources::plus);
+            last = quotas.isNone() ? "" : agent.id;
+        }
+        granted.forEach((holder, resources) -> grants.add(new Grant(holder, agent.id, resources)));
     }
 
     /** Marks the roles that were restricted by quotas if they may get more now. */
@@ -458,25 +405,13 @@ public final class Allocator {
      * cluster the list ends after about {@value Explanation#MOST} reasons; agents are sorted by id.
      */
     public List<Rejection> explain(long nowNanos) {
-        return new Explanation(config, quotas, offerFilters, this::keptFor, nowNanos)
+        return new Explanation(config, quotas, offerFilters, kept::keptFor, nowNanos)
                 .of(agents.values(), frameworks.values());
     }
 
     /** The agents that are kept for other holders and therefore not offered to this one, with those holders. */
     public Map<String, Holder> keptFrom(Holder holder) {
-        Map<String, Holder> all = new TreeMap<>();
-        for (String agent : kept.agents()) {
-            Holder other = keptFor(holder, agent);
-            if (other != null) {
-                all.put(agent, other);
-            }
-        }
-        return all;
-    }
-
-    private @Nullable Holder keptFor(Holder holder, String agent) {
-        Account.OfHolder account = sorter.waiting(holder);
-        return account != null && kept.isKeptFrom(agent, account) ? kept.holder(agent) : null;
+        return kept.keptFrom(holder);
     }
 
     /** The free resources of an agent; empty if it is unknown. */
@@ -507,91 +442,6 @@ public final class Allocator {
         return sorter.share(role);
     }
 
-    private void allocate(AgentEntry agent, long nowNanos, List<Grant> grants) {
-        Map<Holder, Resources> granted = new LinkedHashMap<>();
-        while (config.isUseful(agent.free()) || loans.arePossible(agent)) {
-            Account.OfHolder next = next(agent, nowNanos);
-            if (next == null) {
-                break;
-            }
-            Resources offered = part(agent, next, nowNanos);
-            take(agent, next.holder, offered);
-            granted.merge(next.holder, offered, Resources::plus);
-            last = quotas.isNone() ? "" : agent.id;
-        }
-        granted.forEach((holder, resources) -> grants.add(new Grant(holder, agent.id, resources)));
-    }
-
-    /** What to offer to the next holder: all that it can have, or a part if other frameworks can have it too. */
-    private Resources part(AgentEntry agent, Account.OfHolder next, long nowNanos) {
-        Resources all = offerable(agent, next);
-        int parts = OfferSplitter.parts(sorter.shareOf(agent.total()));
-        if (parts == 1 || !isWantedByOthers(next.holder, agent.id, all, nowNanos)) {
-            return all;
-        }
-        Resources part = OfferSplitter.part(all, agent.total().plus(agent.lendable()), parts);
-        boolean may = canGet(next, agent, part, offerFilters.on(agent.id).get(next.holder), nowNanos);
-        return may && !next.hasDeclined(part) ? part : all;
-    }
-
-    private Account.@Nullable OfHolder next(AgentEntry agent, long nowNanos) {
-        if (candidates.isWhole(agent.id)) {
-            return firstOfAll(agent, nowNanos);
-        }
-        Set<Holder> some = candidates.holders(agent.id);
-        return some.size() > FEW ? firstOfAll(agent, nowNanos) : firstOf(agent, some, nowNanos);
-    }
-
-    /** If the unreserved resources are too small to offer, only roles with reservations on the agent are checked. */
-    private Account.@Nullable OfHolder firstOfAll(AgentEntry agent, long nowNanos) {
-        boolean open = config.isUseful(agent.free().ofRole(Resources.UNRESERVED))
-                || loans.arePossible(agent)
-                || agent.free().entries().stream()
-                        .anyMatch(resource -> resource.traits().claim() != null);
-        Map<Holder, List<OfferFilters.Filter>> filters = offerFilters.on(agent.id);
-        for (Account.OfRole role :
-                open ? sorter.sorted() : sorter.sorted(agent.free().roles())) {
-            Resources offered = offerable(agent, role.name());
-            for (Account.OfHolder account : role.waiting) {
-                Resources all = loans.addTo(offered, agent, account.holder);
-                if (canGet(account, agent, all, filters.get(account.holder), nowNanos)) {
-                    return account;
-                }
-            }
-        }
-        return null;
-    }
-
-    private Account.@Nullable OfHolder firstOf(AgentEntry agent, Set<Holder> holders, long nowNanos) {
-        Account.OfHolder first = null;
-        for (Holder holder : holders) {
-            Account.OfHolder account = sorter.waiting(holder);
-            if (account != null
-                    && (first == null || Account.OfHolder.BY_SHARE.compare(account, first) < 0)
-                    && canGet(
-                            account,
-                            agent,
-                            loans.addTo(offerable(agent, holder.role()), agent, holder),
-                            offerFilters.on(agent.id).get(holder),
-                            nowNanos)) {
-                first = account;
-            }
-        }
-        return first;
-    }
-
-    private boolean canGet(
-            Account.OfHolder account,
-            AgentEntry agent,
-            Resources offered,
-            @Nullable List<OfferFilters.Filter> filters,
-            long nowNanos) {
-        Resources open = keep(agent, account, offered);
-        return !(agent.hasGpus() && !account.gpuAware)
-                && (config.isUseful(open) || loans.areIn(open, account.holder))
-                && OfferFilters.blocking(filters, open, nowNanos) == null;
-    }
-
     /** Updates in which of these roles the framework waits for offers. */
     private void updateWaiting(FrameworkEntry framework, Set<String> roles) {
         for (String role : roles) {
@@ -603,21 +453,6 @@ public final class Allocator {
                 candidates.holder(holder);
             }
         }
-    }
-
-    private Resources offerable(AgentEntry agent, Account.OfHolder account) {
-        return keep(agent, account, loans.addTo(offerable(agent, account.holder.role()), agent, account.holder));
-    }
-
-    /** Without the claims of others. If the agent is kept for another holder, only reserved resources are left. */
-    private Resources keep(AgentEntry agent, Account.OfHolder account, Resources offered) {
-        Resources own = AgentEntry.unlessClaimed(offered, account.holder.framework());
-        return kept.isKeptFrom(agent.id, account) ? own.filter(resource -> !resource.isOpen()) : own;
-    }
-
-    private Resources offerable(AgentEntry agent, String role) {
-        Resources free = agent.freeFor(role);
-        return quotas.isNone() ? free : quotas.cut(role, free);
     }
 
     private AgentEntry agent(String id) {

@@ -4,7 +4,6 @@ import io.slipway.resources.Resources;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +30,18 @@ final class KeptAgents {
 
     private final Map<String, Kept> byAgent = new TreeMap<>();
     private final Map<Holder, Long> pausedUntil = new HashMap<>();
+    private final Map<String, AgentEntry> agents;
+    private final DrfSorter sorter;
+    private final Quotas quotas;
+    private final Consumer<String> ended;
+
+    /** @param ended gets the id of each agent that is no longer kept */
+    KeptAgents(Map<String, AgentEntry> agents, DrfSorter sorter, Quotas quotas, Consumer<String> ended) {
+        this.agents = agents;
+        this.sorter = sorter;
+        this.quotas = quotas;
+        this.ended = ended;
+    }
 
     private static final class Kept {
         final Account.OfHolder account;
@@ -50,26 +61,89 @@ final class KeptAgents {
         }
     }
 
+    /** The holder launched a task on the agent. */
+    void started(Holder holder, String agent, long nowNanos) {
+        Account.OfHolder account = sorter.waiting(holder);
+        if (account != null) {
+            account.declined = Resources.EMPTY;
+        }
+        forget(holder);
+        AgentEntry entry = agents.get(agent);
+        if (entry != null) {
+            entry.started(holder, nowNanos, nowNanos - MOST_NANOS);
+        }
+        if (holder.equals(holder(agent))) {
+            end(agent, true, nowNanos);
+        }
+    }
+
+    /** See {@link Allocator#declined}. */
+    void declined(Account.OfHolder account, AgentEntry entry, Resources resources, long nowNanos) {
+        boolean again = account.hasDeclined(resources);
+        account.declined = resources;
+        boolean more = entry.held.keySet().stream().anyMatch(other -> sorter.isBehind(other, account));
+        if (account.holder.equals(holder(entry.id))) {
+            if (!more) {
+                end(entry.id, false, nowNanos);
+            }
+        } else if (more
+                && again
+                && !account.quantities.isMostlyBorrowed()
+                && !quotas.isExhaustedBy(account.holder.role(), resources)
+                && entry.isMostlyUsed()
+                && canKeep(account, nowNanos)) {
+            keep(roomiest(entry, account, nowNanos), account, nowNanos);
+        }
+    }
+
+    /** The agent where most may become free for the holder; {@code first} if no other has more. */
+    private AgentEntry roomiest(AgentEntry first, Account.OfHolder account, long nowNanos) {
+        long since = nowNanos - MOST_NANOS;
+        AgentEntry best = first;
+        double most = first.expectedRoom(other -> sorter.isBehind(other, account), since);
+        for (AgentEntry agent : agents.values()) {
+            boolean isOpen = agent.active && agent.isMostlyUsed() && holder(agent.id) == null;
+            double room = isOpen ? agent.expectedRoom(other -> sorter.isBehind(other, account), since) : 0;
+            if (room > most) {
+                best = agent;
+                most = room;
+            }
+        }
+        return best;
+    }
+
+    /** The agents that are kept for other holders and therefore not offered to this one, with those holders. */
+    Map<String, Holder> keptFrom(Holder holder) {
+        Map<String, Holder> all = new TreeMap<>();
+        for (String agent : byAgent.keySet()) {
+            Holder other = keptFor(holder, agent);
+            if (other != null) {
+                all.put(agent, other);
+            }
+        }
+        return all;
+    }
+
+    @Nullable
+    Holder keptFor(Holder holder, String agent) {
+        Account.OfHolder account = sorter.waiting(holder);
+        return account != null && isKeptFrom(agent, account) ? holder(agent) : null;
+    }
+
     /** Whether another agent may be kept for the holder: it has none, need not wait, and the limit is not reached. */
-    boolean canKeep(Account.OfHolder account, int agents, long nowNanos) {
+    private boolean canKeep(Account.OfHolder account, long nowNanos) {
         boolean paused = pausedUntil.getOrDefault(account.holder, Long.MIN_VALUE) > nowNanos;
         boolean has = byAgent.values().stream().anyMatch(kept -> kept.account == account);
-        return !paused && !has && byAgent.size() < Math.max(1, agents / ONE_OF);
+        return !paused && !has && byAgent.size() < Math.max(1, agents.size() / ONE_OF);
     }
 
     /** Keeps the agent, unless it is kept already. */
-    void keep(AgentEntry agent, Account.OfHolder account, long nowNanos) {
+    private void keep(AgentEntry agent, Account.OfHolder account, long nowNanos) {
         byAgent.putIfAbsent(agent.id, new Kept(account, nowNanos, agent.free()));
     }
 
-    /** The agents that are kept. */
-    Set<String> agents() {
-        return byAgent.keySet();
-    }
-
     /** The holder for whom the agent is kept; null if it is not. */
-    @Nullable
-    Holder holder(String agent) {
+    private @Nullable Holder holder(String agent) {
         Kept kept = byAgent.get(agent);
         return kept == null ? null : kept.account.holder;
     }
@@ -84,11 +158,12 @@ final class KeptAgents {
     }
 
     /** Stops keeping the agent. If nothing was {@code started}, no other is kept for the holder for a while. */
-    void end(String agent, boolean started, long nowNanos) {
+    private void end(String agent, boolean started, long nowNanos) {
         Kept kept = byAgent.remove(agent);
         if (kept != null && !started) {
             pausedUntil.put(kept.account.holder, nowNanos + PAUSE_NANOS);
         }
+        ended.accept(agent);
     }
 
     /** Allows keeping agents for the holder again. */
@@ -96,8 +171,8 @@ final class KeptAgents {
         pausedUntil.remove(holder);
     }
 
-    /** Stops keeping agents for too long or without success, and passes their ids to {@code ended}. */
-    void expire(Map<String, AgentEntry> agents, long nowNanos, Consumer<String> ended) {
+    /** Stops keeping agents for too long or without success. */
+    void expire(long nowNanos) {
         if (!byAgent.isEmpty()) {
             Map.copyOf(byAgent).forEach((id, one) -> {
                 AgentEntry agent = agents.get(id);
@@ -108,7 +183,6 @@ final class KeptAgents {
                 }
                 if (!waits || one.untilNanos() <= nowNanos) {
                     end(id, !waits, nowNanos);
-                    ended.accept(id);
                 }
             });
         }
