@@ -25,11 +25,14 @@ import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.journal.Entry;
-import io.slipway.scheduler.operations.Operations;
+import io.slipway.scheduler.operations.AppOperations;
+import io.slipway.scheduler.operations.Deployer;
+import io.slipway.scheduler.operations.GroupOperations;
 import io.slipway.scheduler.operations.Outlook;
 import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.Steering;
+import io.slipway.scheduler.operations.TaskOperations;
 import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.Snapshot;
@@ -113,19 +116,19 @@ public final class Scheduler implements AutoCloseable {
         return engine.isLeading() ? Optional.of(snapshot().root()) : Optional.empty();
     }
 
-    /** See {@link Operations#openGroup}. */
+    /** See {@link GroupOperations#openGroup}. */
     public CompletableFuture<Group> openGroup(PathId id) {
-        return engine.submit(builder -> new Operations(builder, ids).openGroup(id));
+        return engine.submit(builder -> new GroupOperations(new Deployer(builder, ids)).openGroup(id));
     }
 
-    /** See {@link Operations#closeGroup}. */
+    /** See {@link GroupOperations#closeGroup}. */
     public CompletableFuture<Group> closeGroup(PathId id) {
-        return engine.submit(builder -> new Operations(builder, ids).closeGroup(id));
+        return engine.submit(builder -> new GroupOperations(new Deployer(builder, ids)).closeGroup(id));
     }
 
-    /** See {@link Operations#groupsWithVolumes}. */
-    public CompletableFuture<Operations.GroupsWithVolumes> groupsWithVolumes() {
-        return engine.submit(builder -> new Operations(builder, ids).groupsWithVolumes());
+    /** See {@link GroupOperations#groupsWithVolumes}. */
+    public CompletableFuture<GroupOperations.GroupsWithVolumes> groupsWithVolumes() {
+        return engine.submit(builder -> new GroupOperations(new Deployer(builder, ids)).groupsWithVolumes());
     }
 
     /** The state as it would be after a change, which is not made. Fails like a change that is refused. */
@@ -210,52 +213,53 @@ public final class Scheduler implements AutoCloseable {
 
         /** Repeated requests with the same idempotency key get the first answer again. */
         private CompletableFuture<Deployment> changeOnce(
-                Options options, Function<Operations, Decision<Entry, Effect, Deployment>> change) {
+                Options options, Function<Deployer, Decision<Entry, Effect, Deployment>> change) {
             return engine.submit(builder -> {
-                Operations operations = new Operations(builder, ids);
-                return operations.answered(options).orElseGet(() -> change.apply(operations));
+                Deployer deployer = new Deployer(builder, ids);
+                return deployer.answered(options).orElseGet(() -> change.apply(deployer));
             });
         }
 
         @Override
         public CompletableFuture<Deployment> updateApps(List<AppUpdate> updates, AppMode mode, Options options) {
-            return changeOnce(options, operations -> operations.updateApps(updates, mode, options));
+            return changeOnce(options, deployer -> new AppOperations(deployer).updateApps(updates, mode, options));
         }
 
         @Override
         public CompletableFuture<Deployment> deleteApp(PathId app, boolean wipe, Options options) {
-            return changeOnce(options, operations -> operations.deleteApp(app, wipe, options));
+            return changeOnce(options, deployer -> new AppOperations(deployer).deleteApp(app, wipe, options));
         }
 
         @Override
         public CompletableFuture<Deployment> updatePod(PodDefinition pod, boolean create, Options options) {
-            return changeOnce(options, operations -> operations.updatePod(pod, create, options));
+            return changeOnce(options, deployer -> new AppOperations(deployer).updatePod(pod, create, options));
         }
 
         @Override
         public CompletableFuture<Deployment> deletePod(PathId pod, boolean wipe, Options options) {
-            return changeOnce(options, operations -> operations.deletePod(pod, wipe, options));
+            return changeOnce(options, deployer -> new AppOperations(deployer).deletePod(pod, wipe, options));
         }
 
         @Override
         public CompletableFuture<Void> killPodInstances(PathId pod, Set<String> instances, Options options) {
-            return engine.submit(builder -> new Operations(builder, ids).killPodInstances(pod, instances, options))
+            return engine.submit(builder ->
+                            new TaskOperations(new Deployer(builder, ids)).killPodInstances(pod, instances, options))
                     .thenAccept(done -> {});
         }
 
         @Override
         public CompletableFuture<Deployment> restartApp(PathId app, Options options) {
-            return changeOnce(options, operations -> operations.restartApp(app, options));
+            return changeOnce(options, deployer -> new AppOperations(deployer).restartApp(app, options));
         }
 
         @Override
         public CompletableFuture<Deployment> updateGroup(GroupUpdate update, boolean create, Options options) {
-            return changeOnce(options, operations -> operations.updateGroup(update, create, options));
+            return changeOnce(options, deployer -> new GroupOperations(deployer).updateGroup(update, create, options));
         }
 
         @Override
         public CompletableFuture<Deployment> deleteGroup(PathId group, boolean wipe, Options options) {
-            return changeOnce(options, operations -> operations.deleteGroup(group, wipe, options));
+            return changeOnce(options, deployer -> new GroupOperations(deployer).deleteGroup(group, wipe, options));
         }
 
         @Override
@@ -265,24 +269,27 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<Void> enforceRole(PathId group, boolean enforceRole) {
-            return engine.submit(builder -> new Operations(builder, ids).enforceRole(group, enforceRole))
+            return engine.submit(
+                            builder -> new GroupOperations(new Deployer(builder, ids)).enforceRole(group, enforceRole))
                     .thenAccept(done -> {});
         }
 
         @Override
         public CompletableFuture<Killed> killTasks(Set<String> tasks, KillMode how, Options options) {
-            return engine.submit(builder -> new Operations(builder, ids).killTasks(tasks, how, options));
+            return engine.submit(
+                    builder -> new TaskOperations(new Deployer(builder, ids)).killTasks(tasks, how, options));
         }
 
         @Override
         public CompletableFuture<Boolean> pause(PathId app, int index, boolean pause, Options options) {
-            return engine.submit(builder -> new Operations(builder, ids).pause(app, index, pause, options))
+            return engine.submit(
+                            builder -> new TaskOperations(new Deployer(builder, ids)).pause(app, index, pause, options))
                     .thenCompose(changed -> engine.resetDelay(app).thenApply(unused -> changed));
         }
 
         @Override
         public CompletableFuture<@Nullable Deployment> cancelDeployment(String id, Options options) {
-            return engine.submit(builder -> new Operations(builder, ids).cancelDeployment(id, options))
+            return engine.submit(builder -> new Deployer(builder, ids).cancelDeployment(id, options))
                     .thenApply(revert -> revert.orElse(null));
         }
 

@@ -80,8 +80,9 @@ public final class Releases {
     /** Starts a release. A repeated request gets the first answer again. */
     public Decision<Entry, Effect, StartedRelease> begin(
             ReleaseRequest request, Options options, @Nullable JobRunner runner) {
-        Operations operations = new Operations(builder, ids);
-        Optional<Decision<Entry, Effect, SchedulerApi.Deployment>> answered = operations.answered(options);
+        Deployer deployer = new Deployer(builder, ids);
+        AppOperations operations = new AppOperations(deployer);
+        Optional<Decision<Entry, Effect, SchedulerApi.Deployment>> answered = deployer.answered(options);
         if (answered.isPresent()) {
             return Decision.reply(repeated(answered.get().reply()));
         }
@@ -306,7 +307,7 @@ public final class Releases {
     private void restoreWithheld(Release release) {
         Deployment withheld = asDeployment(release, release::withholds);
         if (!withheld.after().isEmpty()) {
-            Deployment unused = new Operations(builder, ids).revert(withheld, Set.of(), AUTOMATIC);
+            Deployment unused = new Deployer(builder, ids).revert(withheld, Set.of(), AUTOMATIC);
         }
     }
 
@@ -327,8 +328,7 @@ public final class Releases {
             String why = "deployment " + other.get().id() + " is changing its apps together with others";
             return ReleaseMachine.rollbackFailed(next, why, builder.now());
         }
-        Deployment rollback =
-                new Operations(builder, ids).revert(asDeployment(release, any -> true), replaced, options);
+        Deployment rollback = new Deployer(builder, ids).revert(asDeployment(release, any -> true), replaced, options);
         return next.withRollback(rollback.id(), rollback.version());
     }
 
