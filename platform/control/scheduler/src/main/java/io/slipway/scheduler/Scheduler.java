@@ -145,23 +145,23 @@ public final class Scheduler implements AutoCloseable {
 
     /** Lets the instance of {@link VolumeOperations#stop} start again. */
     public void release(VolumeHolds.Hold hold) {
-        engine.holds().remove(hold);
+        engine.release(hold);
         CompletableFuture<Boolean> unused = engine.resetDelay(hold.app());
     }
 
     /** Where the checks of releases send their queries and commands. */
     public void checkWith(Probes probes) {
-        engine.releases().use(probes);
+        engine.connectors().probes = probes;
     }
 
     /** Who runs the jobs of releases. */
     public void runJobsWith(JobRunner runner) {
-        engine.releases().jobs().use(runner);
+        engine.connectors().jobs = runner;
     }
 
     /** How agents get the next image of an instance with persistent volumes before it stops. */
     public void pullWith(ImagePuller puller) {
-        engine.imagePulls().use(puller);
+        engine.connectors().puller = puller;
     }
 
     /** What proxies have reported to this master while it leads. */
@@ -295,8 +295,8 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<StartedRelease> release(ReleaseRequest request, Options options) {
-            return engine.submit(builder -> new Releases(builder, ids)
-                    .begin(request, options, engine.releases().jobs().runner()));
+            return engine.submit(
+                    builder -> new Releases(builder, ids).begin(request, options, engine.connectors().jobs));
         }
 
         @Override
@@ -313,8 +313,7 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<StartedRelease> retryRelease(String id, Options options) {
-            return engine.submit(builder -> new Releases(builder, ids)
-                    .retry(id, options, engine.releases().jobs().runner()));
+            return engine.submit(builder -> new Releases(builder, ids).retry(id, options, engine.connectors().jobs));
         }
 
         @Override

@@ -8,23 +8,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Starts, follows and stops the runs that releases ask for. On the loop, except {@link #use}. */
+/** Starts, follows and stops the runs that releases ask for. On the loop. */
 public final class JobObserver {
     private Map<Key, CompletableFuture<JobRunner.Report>> asked = Map.of();
-    private volatile @Nullable JobRunner runner;
+    private final Supplier<@Nullable JobRunner> runner;
 
     private record Key(String release, PathId job) {}
 
-    /** Who runs jobs from now on. */
-    public void use(JobRunner other) {
-        runner = other;
-    }
-
-    /** Null until the master has connected it. */
-    public @Nullable JobRunner runner() {
-        return runner;
+    /** @param runner returns null until the master has connected it */
+    JobObserver(Supplier<@Nullable JobRunner> runner) {
+        this.runner = runner;
     }
 
     /** The answers to the last {@link #ask}. One that has failed, as in a failover, is asked for again. */
@@ -41,7 +37,7 @@ public final class JobObserver {
 
     /** Jobs and releases share a log, so a run is never durable before the record that it follows from. */
     public void ask(List<Release> releases) {
-        JobRunner jobs = runner;
+        JobRunner jobs = runner.get();
         Map<Key, CompletableFuture<JobRunner.Report>> next = new HashMap<>();
         for (Release release : releases) {
             for (JobStatus job : release.status().jobs()) {

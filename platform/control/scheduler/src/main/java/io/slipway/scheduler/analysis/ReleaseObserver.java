@@ -5,6 +5,7 @@ import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Watch;
+import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
@@ -26,40 +27,42 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Collects what the blue-green and canary releases decide on. On the loop, except {@link #use}. */
+/** Collects what the blue-green and canary releases decide on. On the loop. */
 public final class ReleaseObserver {
     private final SchedulerCore core;
     private final EndpointFeed feed;
     private final Proxies proxies;
-    private final JobObserver jobs = new JobObserver();
+    private final JobObserver jobs;
+    private final Supplier<Probes> probes;
     private Map<Key, Analysis> analyses = Map.of();
-    private volatile Probes probes = Probes.NONE;
 
     private record Key(String release, int step, PathId app) {}
 
     /** Asks {@code proxies} about the tasks of divided apps. */
-    public ReleaseObserver(SchedulerCore core, EndpointFeed feed, Proxies proxies) {
+    public ReleaseObserver(
+            SchedulerCore core,
+            EndpointFeed feed,
+            Proxies proxies,
+            Supplier<Probes> probes,
+            Supplier<@Nullable JobRunner> runner) {
         this.core = core;
         this.feed = feed;
         this.proxies = proxies;
+        this.probes = probes;
+        this.jobs = new JobObserver(runner);
     }
 
-    /** Where queries and commands go from now on. */
-    public void use(Probes others) {
-        probes = others;
-    }
-
-    /** What observes the jobs of releases. Any thread. */
+    /** What observes the jobs of releases. */
     public JobObserver jobs() {
         return jobs;
     }
 
     /** This process no longer leads. */
-    public void forget() {
-        jobs.ask(List.of());
-        analyses = Map.of();
+    public void close() {
         proxies.watch("releases", List.of());
         proxies.watch("rolling", List.of());
     }
@@ -85,7 +88,8 @@ public final class ReleaseObserver {
             boolean shown = published.stream()
                     .anyMatch(one ->
                             one.id().equals(release.id()) && Split.of(one).equals(Split.of(release)));
-            observations.put(release.id(), observe(release, shown, new Analysis.Sources(proxies, probes, now), used));
+            observations.put(
+                    release.id(), observe(release, shown, new Analysis.Sources(proxies, probes.get(), now), used));
         }
         analyses = used;
         return observations;

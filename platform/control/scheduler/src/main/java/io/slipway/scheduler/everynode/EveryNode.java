@@ -51,17 +51,11 @@ public final class EveryNode {
         this.defaultRoles = defaultRoles;
     }
 
-    /** This process no longer leads. */
-    public void forget() {
-        apps.clear();
-        fleet = null;
-    }
-
     /** Asks for the agents, and passes on the apps whose plans they change. Without an answer the last one stays. */
     public void refresh(Consumer<Set<PathId>> changed) {
         apps.keySet().removeIf(id -> definition(id).isEmpty());
         if (apps.isEmpty()) {
-            forget();
+            fleet = null;
             return;
         }
         Instant now = loop.clock().now();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The images that agents fetch while the previous version still runs. In memory only: a new leader asks again. On the
- * owner's loop, except {@link #use}.
+ * owner's loop.
  */
 public final class ImagePulls {
 
@@ -39,7 +39,7 @@ public final class ImagePulls {
     private final PinnedImages pinned;
     private final Consumer<Failure> failures;
     private final Map<Key, Progress> pulls = new HashMap<>();
-    private volatile ImagePuller puller = ImagePuller.NONE;
+    private final ImagePuller puller;
 
     private record Key(ImagePuller.Pull pull, Instant version) {}
 
@@ -50,15 +50,12 @@ public final class ImagePulls {
     }
 
     /** @param failures gets each failed pull as a task of the new version that could not start */
-    public ImagePulls(EventLoop loop, Ids ids, PinnedImages pinned, Consumer<Failure> failures) {
+    public ImagePulls(EventLoop loop, Ids ids, PinnedImages pinned, ImagePuller puller, Consumer<Failure> failures) {
         this.pinned = pinned;
         this.loop = loop;
         this.ids = ids;
+        this.puller = puller;
         this.failures = failures;
-    }
-
-    public void use(ImagePuller other) {
-        puller = other;
     }
 
     /** Fetches the images for the next versions of these instances, and forgets all others. */

@@ -33,11 +33,6 @@ public final class VolumeHolds {
         byApp.remove(hold.app(), hold);
     }
 
-    /** This master no longer leads. */
-    public void clear() {
-        byApp.clear();
-    }
-
     Set<PathId> apps() {
         return byApp.keySet();
     }

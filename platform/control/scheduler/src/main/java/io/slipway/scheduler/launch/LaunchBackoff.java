@@ -40,11 +40,6 @@ public final class LaunchBackoff {
         delays.keySet().removeIf(key -> key.app().equals(app));
     }
 
-    /** Ends all delays. */
-    public void clear() {
-        delays.clear();
-    }
-
     /** When {@code app} can be launched again; empty when it can be launched now. */
     public Optional<Instant> until(RunSpec app, Instant now) {
         Delay delay = delays.get(Key.of(app));

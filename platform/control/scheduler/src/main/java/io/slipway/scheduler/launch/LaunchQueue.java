@@ -49,14 +49,6 @@ public final class LaunchQueue {
         listener = changed;
     }
 
-    /** This process became the leader: starts with an empty queue. */
-    public void begin() {
-        backoff.clear();
-        stats = new TreeMap<>();
-        apps.clear();
-        roles.clear();
-    }
-
     /** The scheduler has subscribed to the master. */
     public void subscribed() {
         offerDemand.begin();

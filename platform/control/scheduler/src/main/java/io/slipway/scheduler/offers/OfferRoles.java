@@ -60,13 +60,6 @@ public final class OfferRoles {
         always.forEach(role -> had.add(role, 1));
     }
 
-    /** Removes all apps. */
-    public void clear() {
-        borrowers.clear();
-        List.copyOf(ofApps.keySet()).forEach(app -> note(app, null, false));
-        List.copyOf(ofWaiting.keySet()).forEach(app -> note(app, null, false));
-    }
-
     /**
      * An app has changed.
      *

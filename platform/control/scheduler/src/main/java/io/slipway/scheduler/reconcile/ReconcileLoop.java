@@ -72,13 +72,8 @@ public final class ReconcileLoop {
         this.throttle = new Throttle(loop, this::runAndPublish);
     }
 
-    /** This process became the leader: processes all deployments, and discards earlier timeouts. */
+    /** This process became the leader: processes all deployments. */
     public void begin() {
-        timeouts.clear();
-        rounds = 0;
-        connectedAt = NEVER;
-        apps.clear();
-        deployments.clear();
         core.takeTouchedApps();
         core.deployments().forEach(deployment -> deployments.add(deployment.id()));
     }
@@ -191,10 +186,8 @@ public final class ReconcileLoop {
     private void at(Instant when, Runnable task) {
         Duration left = Duration.between(loop.clock().now(), when);
         EventLoop.Timer unused = loop.schedule(left.isNegative() ? Duration.ZERO : left, () -> {
-            if (leading.getAsBoolean()) {
-                task.run();
-                publishing.soon();
-            }
+            task.run();
+            publishing.soon();
         });
     }
 }

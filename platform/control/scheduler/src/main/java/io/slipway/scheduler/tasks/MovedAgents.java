@@ -19,11 +19,6 @@ public final class MovedAgents {
     /** The hosts that all instances and volumes were last found to have. */
     private Map<AgentId, String> followed = Map.of();
 
-    /** A new leader does not know how far the last one got. */
-    public void forget() {
-        followed = Map.of();
-    }
-
     /** Returns how many were changed. Visits them only when an agent has moved, because there may be a million. */
     public Decision<Entry, Effect, Integer> follow(DecisionBuilder builder, Map<AgentId, String> hosts) {
         boolean moved = followed.entrySet().stream()

@@ -167,11 +167,11 @@ public final class TaskKiller {
     public void stopDelaying() {
         stopping = true;
         waiting.values().forEach(each -> master.accept(each.kill));
-        forget();
+        close();
     }
 
     /** This process is no longer the leader; the next leader repeats the kills. */
-    public void forget() {
+    public void close() {
         waiting.clear();
         watch();
         if (timer != null) {

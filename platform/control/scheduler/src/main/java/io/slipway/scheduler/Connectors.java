@@ -1,0 +1,13 @@
+package io.slipway.scheduler;
+
+import io.slipway.marathonapi.JobRunner;
+import io.slipway.scheduler.analysis.Probes;
+import io.slipway.scheduler.inplace.ImagePuller;
+import org.jspecify.annotations.Nullable;
+
+/** How the scheduler reaches the components that its master starts after it. Thread-safe. */
+final class Connectors {
+    volatile Probes probes = Probes.NONE;
+    volatile ImagePuller puller = ImagePuller.NONE;
+    volatile @Nullable JobRunner jobs;
+}
