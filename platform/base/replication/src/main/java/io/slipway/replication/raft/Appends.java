@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * being notified are held back: otherwise a record that arrived a moment too late would be written alone, time after
  * time, and the others would wait for two entries. A busy loop only delays the appends of its own component.
  *
+ * <p>The pipeline holds the first append to an idle log in the same way, until the task that made it has ended.
+ *
  * <p>Guarded by its {@link CommitPipeline}.
  */
 final class Appends {

@@ -173,6 +173,10 @@ final class CommitPipeline {
                 refuse(unit, "this process does not lead in term " + asked);
                 return;
             }
+            if (appends.isEmpty() && unit.channel.listener().loop().inLoop()) {
+                // Holds the append until the loop's task ends, so that all appends of that task share one flush.
+                answer(unit.channel, List.of());
+            }
             appends.add(unit);
             pump();
         }

@@ -111,6 +111,26 @@ class RaftLogTest extends LogContract {
         }
     }
 
+    @Test
+    void appendsOfOneTaskShareAnEntry() {
+        RaftLog log = newLog();
+        ListComponent a = started(log);
+        a.append("before").join();
+        long before = Backup.decode(log.backup().join(), folder).index();
+
+        CompletableFuture<Void> both = CompletableFuture.supplyAsync(
+                        () -> {
+                            CompletableFuture<Void> first = a.appendDirectly(List.of(new byte[] {1}));
+                            log.backup().join(); // gives the writer time to take the first one alone
+                            return CompletableFuture.allOf(first, a.appendDirectly(List.of(new byte[] {2})));
+                        },
+                        a.loop())
+                .join();
+        await(both::isDone);
+
+        assertThat(Backup.decode(log.backup().join(), folder).index()).isEqualTo(before + 1);
+    }
+
     private ListComponent started(RaftLog log) {
         ListComponent a = new ListComponent("a", newLoop("a"), log);
         log.start();
