@@ -34,10 +34,14 @@ final class Claims {
 
     private Claims() {}
 
-    /** @param stopping tasks that are about to be stopped; for removed apps, which have no endpoints */
-    static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps, Set<String> stopping) {
+    /**
+     * @param claiming the {@link ClaimingApps} among {@code apps}
+     * @param stopping tasks that are about to be stopped; for removed apps, which have no endpoints
+     */
+    static List<Claim> of(
+            Zone zone, PersistentMap<PathId, AppEndpoints> apps, List<AppEndpoints> claiming, Set<String> stopping) {
         List<Claim> claims = new ArrayList<>();
-        apps.values().forEach(app -> addDefinition(app.app(), claims));
+        claiming.forEach(app -> addDefinition(app.app(), claims));
         Map<String, Optional<Map<String, Endpoint>>> endpoints = new HashMap<>();
         Map<String, String> addresses = new HashMap<>();
         for (Entry.Agent agent : zone.agents()) {
@@ -69,7 +73,7 @@ final class Claims {
                         backend));
             }
         }
-        apps.values().forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
+        claiming.forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
         return outsideSubgroups(claims, apps.keySet());
     }
 
@@ -149,6 +153,12 @@ final class Claims {
             }
         }
         return kept;
+    }
+
+    /** Whether the definition asks for a virtual IP. */
+    static boolean areIn(RunSpec app) {
+        return app.portRequests().stream()
+                .anyMatch(port -> !VipLabel.of(app, port).isEmpty());
     }
 
     /** So an app keeps its virtual IP while no task runs. */

@@ -43,6 +43,7 @@ public final class ClusterVips {
     private final Proxies proxies;
     private final EventLog events;
     private final VipChanges changes;
+    private final ClaimingApps claimingApps = new ClaimingApps();
 
     /** Owned by the loop. */
     private Optional<Input> planned = Optional.empty();
@@ -135,9 +136,10 @@ public final class ClusterVips {
         Set<String> nodes = addresses(input.zone(), input.zone().agents());
         nodes.addAll(addresses(input.zone(), input.zone().masters()));
         Set<Backend> outOfSight = Claims.outOfSight(before, input.zone(), input.apps());
+        List<AppEndpoints> claiming = claimingApps.among(input.apps());
         VipTable next = planner.plan(
                 before,
-                Claims.of(input.zone(), input.apps(), stopping(before, input.draining())),
+                Claims.of(input.zone(), input.apps(), claiming, stopping(before, input.draining())),
                 nodes,
                 backend -> outOfSight.contains(backend)
                         || (!complete && !input.heard().contains(backend.ip())));
@@ -145,7 +147,7 @@ public final class ClusterVips {
                 next.vips(),
                 Stream.concat(
                                 next.problems().stream(),
-                                input.apps().values().stream().flatMap(app -> FixedClaims.problems(app.app())))
+                                claiming.stream().flatMap(app -> FixedClaims.problems(app.app())))
                         .toList());
         changes.publish(next);
         next.problems().stream()

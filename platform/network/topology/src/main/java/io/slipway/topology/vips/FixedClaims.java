@@ -25,7 +25,7 @@ final class FixedClaims {
     /** @param addresses those of a host */
     static List<Claim> of(AppEndpoints app, Function<String, List<String>> addresses) {
         RunSpec spec = app.app();
-        if (app.definitions(any -> names(any).findAny().isPresent()).isEmpty()) {
+        if (!areIn(app)) {
             return List.of();
         }
         List<Claim> claims = new ArrayList<>();
@@ -53,6 +53,11 @@ final class FixedClaims {
             }
         }
         return claims;
+    }
+
+    /** Whether the definition, or an earlier one that is still in use, has fixed names. */
+    static boolean areIn(AppEndpoints app) {
+        return !app.definitions(any -> names(any).findAny().isPresent()).isEmpty();
     }
 
     /** The names of an app that have no effect. */
