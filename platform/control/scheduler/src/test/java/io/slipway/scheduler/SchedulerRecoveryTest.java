@@ -54,6 +54,21 @@ class SchedulerRecoveryTest {
         assertThat(cluster.snapshot().appVersions(id("/web"))).hasSize(1);
     }
 
+    @Test
+    void nextTermFinishesWhatTheLastOneAccepted() {
+        cluster.until(() -> cluster.count("scheduler_registered_event") == 1);
+        var accepted = create(PLAIN);
+        cluster.api().abdicate();
+
+        assertThat(cluster.await(accepted).created()).containsExactly(id("/web"));
+        cluster.untilDone();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(cluster.count("scheduler_reregistered_event")).isEqualTo(1);
+        assertThat(cluster.master.tasks.launched("web"))
+                .hasSize(cluster.snapshot().root().app(id("/web")).orElseThrow().instances());
+    }
+
     /** Repeats a request, as a front door does when the leader stops before it answered. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
