@@ -29,7 +29,7 @@ final class Writes {
     private static final int CLIENTS = 16;
     private static final int WRITES_PER_CLIENT = 25;
 
-    /** A server finishes its background work in this time, and so does not slow the other one's turn. */
+    /** The pause before a turn, so that less of the other server's background work falls into it. */
     private static final Duration REST = Duration.ofMillis(500);
 
     private interface Turn {
