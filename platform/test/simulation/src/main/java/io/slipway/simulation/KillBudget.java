@@ -27,7 +27,7 @@ final class KillBudget {
 
     /** Calls this for each running task that is killed. */
     void watch(Consumer<TaskId> observer) {
-        watcher = observer;
+        watcher = watcher.andThen(observer);
     }
 
     /** Reports that a running task was killed. */

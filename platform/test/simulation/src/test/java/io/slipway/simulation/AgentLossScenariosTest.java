@@ -139,7 +139,7 @@ class AgentLossScenariosTest {
         world.pass(world.faults().between(10, 60_000));
         if (wasHeard) {
             // An agent that is told while it is connected stays out, so an earlier start would not bring it back.
-            world.until("its session has ended", () -> !gone.isRegistered(), TIMEOUT);
+            world.until("its session has ended", () -> !gone.isRegistered() || !before.equals(gone.id()), TIMEOUT);
         }
         gone.connections().partition(false);
         gone.start();

@@ -11,6 +11,7 @@ import io.slipway.allocator.Quota;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.master.journal.Deactivation;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.scheduler.release.Release;
@@ -18,9 +19,11 @@ import io.slipway.simulation.CombinedCluster.Parts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A team and an operator use a random choice of features at the same time, under {@link CombinedRules}. */
@@ -55,6 +58,7 @@ final class CombinedRun {
     private final CombinedRules rules;
     private final CombinedNeighbours neighbours;
     private final World world;
+    private final Set<SimulatedAgent> everDrained = new HashSet<>();
     private final Faults dice;
     private final List<Feature> features = new ArrayList<>();
     private int serial;
@@ -104,7 +108,18 @@ final class CombinedRun {
         }
     }
 
+    /** A drain stops the run of a job. */
+    private void allowKillByDrain(TaskId task) {
+        if (task.value().startsWith("shop.report_")
+                && everDrained.stream()
+                        .flatMap(SimulatedAgent::tasks)
+                        .anyMatch(one -> one.info().taskId().equals(task))) {
+            world.masters().killBudget().allowOneLike(task);
+        }
+    }
+
     private void install() {
+        world.masters().killBudget().watch(this::allowKillByDrain);
         create("/v2/groups", "{\"id\":\"/shop\",\"enforceRole\":true}");
         create("/v2/apps", web(3, 200));
         create("/v2/apps", database());
@@ -244,6 +259,9 @@ final class CombinedRun {
 
     /** Returns whether the leader has answered. */
     private boolean drain(SimulatedAgent agent, boolean begin) {
+        if (begin) {
+            everDrained.add(agent);
+        }
         cluster.note(agent + (begin ? " is drained" : " is activated"));
         return cluster.ask(leader -> begin
                         ? leader.node()

@@ -175,7 +175,9 @@ class WithoutMastersTest {
 
     @Test
     void theCheckFindsAnAgentThatRestartsEverything() {
-        assertThatThrownBy(() -> disturb(1, (framework, task) -> true)).hasMessageContaining("has two writers");
+        // The faults are random, so a single run may never give a volume a second writer.
+        assertThatThrownBy(() -> LongStream.rangeClosed(1, 4).forEach(seed -> disturb(seed, (framework, task) -> true)))
+                .hasMessageContaining("has two writers");
     }
 
     private void disturb(long seed, BiPredicate<FrameworkInfo, TaskInfo> rule) {
