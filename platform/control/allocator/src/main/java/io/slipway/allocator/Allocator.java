@@ -16,8 +16,9 @@ import java.util.TreeMap;
  * Decides which framework is offered which resources: weighted dominant resource fairness, level by level over the
  * hierarchy of roles, then over the frameworks of a role.
  *
- * <p>All free resources of an agent go to the first framework that can have them ({@link OfferRules}). In a small cluster an agent can be
- * divided among several ({@link OfferSplitter}). A role gets unreserved resources and those reserved for it.
+ * <p>All free resources of an agent go to the first framework that can have them ({@link OfferRules}). In a small
+ * cluster an agent can be divided among several ({@link OfferSplitter}). A role gets unreserved resources and those
+ * reserved for it.
  *
  * <p>Event driven: each event marks the agents and frameworks that it affects, and {@link #allocate} checks only these.
  * Roles and frameworks are kept sorted by their share. Granted resources are allocated to their holder until {@link

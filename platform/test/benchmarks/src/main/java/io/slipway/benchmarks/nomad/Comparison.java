@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * Slipway and Nomad take turns at a {@link Round}, and at being the first. The results are medians of the rounds.
  * The {@link Writes} follow; with {@code --writes} only they are measured.
  *
- * <p>Arguments: {@code [--json] [--writes] [rounds (3)] [tasks (100)]}; environment: {@code SLIPWAY_ROOT}, the checkout.
+ * <p>Arguments: {@code [--json] [--writes] [rounds (3)] [tasks (100)]}; environment: {@code SLIPWAY_ROOT}, the
+ * checkout.
  */
 public final class Comparison {
     private Comparison() {}
