@@ -11,9 +11,9 @@ import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.scheduler.FakeTasks.FakeTask;
 import io.slipway.scheduler.deployment.Answered;
-import io.slipway.scheduler.http.SchedulerApi.AppMode;
-import io.slipway.scheduler.http.SchedulerApi.Deployment;
-import io.slipway.scheduler.http.SchedulerApi.Options;
+import io.slipway.scheduler.operations.SchedulerApi.AppMode;
+import io.slipway.scheduler.operations.SchedulerApi.Deployment;
+import io.slipway.scheduler.operations.SchedulerApi.Options;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +52,21 @@ class SchedulerRecoveryTest {
         assertThat(cluster.master.tasks.launched("web")).hasSize(5);
         assertThat(cluster.snapshot().frameworkId()).contains(framework);
         assertThat(cluster.snapshot().appVersions(id("/web"))).hasSize(1);
+    }
+
+    @Test
+    void nextTermFinishesWhatTheLastOneAccepted() {
+        cluster.until(() -> cluster.count("scheduler_registered_event") == 1);
+        var accepted = create(PLAIN);
+        cluster.api().abdicate();
+
+        assertThat(cluster.await(accepted).created()).containsExactly(id("/web"));
+        cluster.untilDone();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(cluster.count("scheduler_reregistered_event")).isEqualTo(1);
+        assertThat(cluster.master.tasks.launched("web"))
+                .hasSize(cluster.snapshot().root().app(id("/web")).orElseThrow().instances());
     }
 
     /** Repeats a request, as a front door does when the leader stops before it answered. */

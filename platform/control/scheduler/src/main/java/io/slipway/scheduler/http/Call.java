@@ -20,6 +20,8 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.scheduler.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

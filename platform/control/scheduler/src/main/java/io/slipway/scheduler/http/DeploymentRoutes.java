@@ -12,6 +12,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.MarathonFields;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -9,6 +9,7 @@ import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.concurrent.CompletableFuture;
 
 /**

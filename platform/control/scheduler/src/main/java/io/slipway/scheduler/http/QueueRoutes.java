@@ -10,6 +10,7 @@ import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.QueueJson;
+import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.concurrent.CompletableFuture;
 
 /**
