@@ -70,21 +70,33 @@ public final class AppRequests {
     }
 
     /**
-     * The same. Duplicate fields are accepted, as in Marathon, and added to {@link #remarks}.
+     * The body of a request.
+     *
+     * @param remarks about duplicate fields, which are accepted as in Marathon
      */
-    public JsonNode read(byte[] body) {
-        JsonNode json = parse(body);
-        noteRepeats(body);
-        return json;
+    public record Parsed(JsonNode json, List<String> remarks) {
+        /** Only a body with a mistake is read again, to find its line. Throws as {@link AppRequests#parse} does. */
+        public static Parsed of(byte[] body) {
+            return Json.parseExact(body)
+                    .map(json -> new Parsed(json, List.of()))
+                    .orElseGet(() -> new Parsed(parse(body), repeats(body)));
+        }
+
+        private static List<String> repeats(byte[] body) {
+            try {
+                return layout(body).repeats().stream()
+                        .map(repeat -> repeat.inWords())
+                        .toList();
+            } catch (TextException e) {
+                return List.of(e.inWords());
+            }
+        }
     }
 
-    /** Adds the duplicate fields of a body that is JSON to {@link #remarks}. */
-    public void noteRepeats(byte[] body) {
-        try {
-            layout(body).repeats().forEach(repeat -> remarks.add(repeat.inWords()));
-        } catch (TextException e) {
-            remarks.add(e.inWords());
-        }
+    /** Returns its JSON, and adds its remarks to {@link #remarks}. */
+    public JsonNode read(Parsed body) {
+        remarks.addAll(body.remarks());
+        return body.json();
     }
 
     private static JsonLayout layout(byte[] body) {

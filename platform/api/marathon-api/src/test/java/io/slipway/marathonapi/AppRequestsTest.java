@@ -41,11 +41,13 @@ class AppRequestsTest {
         AppRequests requests = new AppRequests();
         String body = "{\"id\": \"/a\", \"mem\": 32,\n \"mem\": 64} {}";
 
-        assertThat(requests.read(body.substring(0, body.length() - 3).getBytes(StandardCharsets.UTF_8))
+        assertThat(requests.read(AppRequests.Parsed.of(
+                                body.substring(0, body.length() - 3).getBytes(StandardCharsets.UTF_8)))
                         .get("mem")
                         .asInt())
                 .isEqualTo(64);
-        assertThat(requests.read(body.getBytes(StandardCharsets.UTF_8)).has("id"))
+        assertThat(requests.read(AppRequests.Parsed.of(body.getBytes(StandardCharsets.UTF_8)))
+                        .has("id"))
                 .isTrue();
         assertThat(requests.remarks()).hasSize(2);
         assertThat(requests.remarks().get(0)).isEqualTo("/mem is given in line 1 and in line 2; the last one counts");

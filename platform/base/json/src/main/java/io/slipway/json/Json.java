@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,13 +16,28 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Converts between JSON text and trees, and creates trees. Thread-safe. */
 public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
+    private static final ObjectReader EXACT = MAPPER.reader()
+            .withFeatures(
+                    DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY,
+                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
     private Json() {}
+
+    /** Empty if it is not JSON, has a field twice, or goes on after its value. */
+    public static Optional<JsonNode> parseExact(byte[] json) {
+        try {
+            return Optional.of(EXACT.readTree(json)).filter(tree -> !tree.isMissingNode());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 
     /** @throws JsonException when it is not JSON; the message has the place, not the content, which may be secret */
     public static JsonNode parse(byte[] json) {

@@ -62,6 +62,7 @@ final class BodyTargets {
     }
 
     private static JsonNode body(HttpRequest request) {
-        return ParsedBody.peek(request, JsonNode.class, AppRequests::parse);
+        return ParsedBody.peek(request, AppRequests.Parsed.class, AppRequests.Parsed::of)
+                .json();
     }
 }

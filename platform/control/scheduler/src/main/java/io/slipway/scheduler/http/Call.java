@@ -63,14 +63,12 @@ record Call(HttpRequest request, PathParameters path) {
 
     /** @throws ApiError 400 if it is not JSON */
     JsonNode body() {
-        return ParsedBody.take(request, JsonNode.class, AppRequests::parse);
+        return body(new AppRequests());
     }
 
     /** The body, of which {@code requests} notes the repeated fields. */
     JsonNode body(AppRequests requests) {
-        JsonNode body = body();
-        requests.noteRepeats(request.body());
-        return body;
+        return requests.read(ParsedBody.take(request, AppRequests.Parsed.class, AppRequests.Parsed::of));
     }
 
     /** A response, without Slipway's additions if the client fails on them. */
