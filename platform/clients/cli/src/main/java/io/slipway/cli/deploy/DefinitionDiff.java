@@ -84,7 +84,10 @@ final class DefinitionDiff {
                     ? Json.MISSING
                     : complete.get(field); // Marathon treats null like a missing field
             Json desired = given.isMissing() && defaultValue != null ? Json.of(defaultValue) : given;
-            boolean counts = !desired.isMissing() || ABSENT.contains(field) || PodDiff.ABSENT.contains(field);
+            boolean counts = !desired.isMissing()
+                    || ABSENT.contains(field)
+                    || PodDiff.ABSENT.contains(field)
+                    || (field.equals("networks") && returnsToHostNetwork(before, definition));
             if (field.equals("instances") && isOnlyTheStartValue(before, definition)) {
                 continue;
             }
@@ -97,6 +100,14 @@ final class DefinitionDiff {
         }
         FileDiff.between(before, definition).summary().ifPresent(lines::add);
         return lines;
+    }
+
+    /** For a definition without networks. Marathon's earlier fields can name one too. */
+    private static boolean returnsToHostNetwork(Json before, Json definition) {
+        return definition.at("container", "docker", "network").isMissing()
+                && definition.get("ipAddress").isMissing()
+                && before.get("networks").items().stream()
+                        .anyMatch(one -> !one.get("mode").text("").equals("host"));
     }
 
     /** An autoscaled app keeps its number of instances, unless it was stopped. */

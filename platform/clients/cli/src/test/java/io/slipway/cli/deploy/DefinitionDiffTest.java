@@ -119,4 +119,15 @@ class DefinitionDiffTest {
         assertThat(DefinitionDiff.to(one, two)).containsExactly("web: files ~a");
         assertThat(FileDiff.between(one, two).lines("/p")).contains("--- /p web:a", "-1", "+2");
     }
+
+    @Test
+    void aRemovedNetworkIsAChange() {
+        String pod = "{\"containers\":[{\"name\":\"a\"}]%s}";
+        String networks = pod.formatted(",\"networks\":[{\"mode\":\"%s\"}]");
+
+        assertThat(DefinitionDiff.to(Json.parse(networks.formatted("container/bridge")), Json.parse(pod.formatted(""))))
+                .contains("networks removed");
+        assertThat(DefinitionDiff.to(Json.parse(networks.formatted("host")), Json.parse(pod.formatted(""))))
+                .doesNotContain("networks removed");
+    }
 }
