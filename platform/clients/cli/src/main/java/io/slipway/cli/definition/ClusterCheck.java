@@ -71,7 +71,8 @@ public record ClusterCheck(SlipwayClient client) {
                                 translated,
                                 tls,
                                 edge.id()
-                                        + " has no certificate, so the hosts would be unreachable; store one as a secret below "
+                                        + " has no certificate, so the hosts would be unreachable;"
+                                        + " store one as a secret below "
                                         + certificates(edge) + ", or set its option tls.acme-directory")));
             }
         }

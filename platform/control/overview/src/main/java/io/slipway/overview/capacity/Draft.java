@@ -51,7 +51,10 @@ record Draft(List<PathId> ids, UnaryOperator<Group> change, Optional<Job> job) {
         Draft draft = json.has("containers")
                 ? new Draft(List.of(), UnaryOperator.identity(), Optional.empty())
                 : ofApps(rest, requests);
-        requests.unknown().forEach(field -> warnings.accept(field.inWords()));
+        // A dry run also sends a single app without a list, and the command prints equal warnings once.
+        requests.unknown().stream()
+                .map(field -> json.size() == 1 ? field.inWords().replace(" (0)/", " /") : field.inWords())
+                .forEach(warnings);
         for (JsonNode pod : pods) {
             PodSpecs.Parsed parsed = PodSpecs.read(pod, null);
             parsed.unknown().forEach(field -> warnings.accept(field.inWords()));
