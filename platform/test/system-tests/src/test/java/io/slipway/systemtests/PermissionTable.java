@@ -80,8 +80,10 @@ final class PermissionTable {
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))
                 .toList()) {
-            String[] cells = row.split(" ?\\| ?");
+            String[] cells = (" " + row).split(" \\| ");
             String path = example(cells[2].replace("`", ""));
+            // These lists also need the permission of the API that they read.
+            String who = path.matches(".*/overview/(users|audit)") ? "admin" : cells[3];
             for (String method : cells[1].replace("all", "GET, POST, PUT, PATCH, DELETE")
                     .replace("GET", "GET, HEAD")
                     .split(", ")) {
@@ -89,7 +91,7 @@ final class PermissionTable {
                         .anyMatch(call ->
                                 call.method().equals(method) && call.path().equals(path));
                 if (!hasEarlierRow) {
-                    calls.add(new Call(method, path, weakestAllowed(cells[3], method)));
+                    calls.add(new Call(method, path, weakestAllowed(who, method)));
                 }
             }
         }
@@ -100,8 +102,8 @@ final class PermissionTable {
     private static String example(String pattern) {
         return switch (pattern) {
             case "/service/**" -> "/service/table/";
-            case "/agent/*/exec/**" -> "/agent/x/exec/x?task=x.instance-1._app.1";
-            default -> pattern.replaceAll("\\*+", "x");
+            case "/agent/{agent}/exec/**" -> "/agent/x/exec/x?task=x.instance-1._app.1";
+            default -> pattern.replaceAll("\\*\\*|\\{\\w+}", "x").replaceAll("\\\\\\|[^/]+", "");
         };
     }
 
