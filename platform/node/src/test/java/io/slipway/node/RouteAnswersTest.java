@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Every route is sent to a real cluster by every kind of caller. */
+@TlsCluster.OneMaster
 class RouteAnswersTest extends TlsCluster {
     private static RouteScript script;
     private static String answers;

@@ -25,6 +25,8 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.settings.Role;
 import io.slipway.testing.Ports;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,10 +41,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters and an agent over TLS, all in this process, for the tests of one class. */
@@ -67,8 +69,15 @@ abstract class TlsCluster {
     static int taskPort;
     static Path tokenFile;
 
+    /** Marks a test that needs a leader which never changes, not even on a busy machine. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface OneMaster {}
+
     @BeforeAll
-    static void start() throws IOException {
+    static void start(TestInfo test) throws IOException {
+        List<String> names = test.getTestClass().orElseThrow().isAnnotationPresent(OneMaster.class)
+                ? List.of("m1")
+                : List.of("m1", "m2", "m3");
         closers = new Closers();
         doors.clear();
         login = "";
@@ -79,10 +88,9 @@ abstract class TlsCluster {
         ca = ClusterCa.load(folder.resolve("ca"), Clock.system());
         Path admin = folder.resolve("initial-admin");
         Files.writeString(admin, "admin:" + new Passwords(4).hash(PASSWORD) + "\n");
-        String members = Stream.of("m1", "m2", "m3")
-                .map(name -> name + "@127.0.0.1:" + Ports.free())
-                .collect(Collectors.joining(","));
-        for (String name : List.of("m1", "m2", "m3")) {
+        String members =
+                names.stream().map(name -> name + "@127.0.0.1:" + Ports.free()).collect(Collectors.joining(","));
+        for (String name : names) {
             // All were off for longer than their certificates lasted.
             old.issueMaster(name, List.of("127.0.0.1"), YEAR).write(tls(name));
             old.renewalKey().write(tls(name));
@@ -98,7 +106,7 @@ abstract class TlsCluster {
         user = TlsContexts.trusting(List.of(node("m1").root()));
         ca.issueAgent("a2.example", List.of("127.0.0.1"), YEAR).write(tls("a2"));
         await(() -> {
-            HttpResponse.Full answer = logIn(doors.get(1), PASSWORD);
+            HttpResponse.Full answer = logIn(doors.get(doors.size() / 2), PASSWORD);
             login = json(answer).path("token").asText();
             return answer.status() == 200;
         });
@@ -154,7 +162,8 @@ abstract class TlsCluster {
     static String token(String expires, Optional<String> name) {
         String body = "{\"role\":\"agent\",\"expires\":\"" + expires + "\""
                 + name.map(only -> ",\"name\":\"" + only + "\"").orElse("") + "}";
-        HttpResponse.Full made = ask(doors.get(1), user, HttpRequest.json("POST", "/system/v1/join-tokens", body));
+        HttpResponse.Full made =
+                ask(doors.get(doors.size() / 2), user, HttpRequest.json("POST", "/system/v1/join-tokens", body));
         assertThat(made.status()).as(made.text()).isEqualTo(201);
         assertThat(json(made).path("ca_fingerprint").asText()).isEqualTo(ca.fingerprint());
         return json(made).path("token").asText();
