@@ -3,22 +3,16 @@ package io.slipway.universe.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
 import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
-import io.slipway.universe.edge.haproxy.Front;
-import io.slipway.universe.edge.haproxy.HaProxy;
-import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.tls.Acme;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -27,145 +21,29 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a real HAProxy on loopback. */
 @Timeout(180)
 @Needs({Need.HAPROXY, Need.OPENSSL})
-class EdgeTest {
-    private static final String PROGRAM = "/usr/sbin/haproxy";
-    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-
-    private final List<HttpServer> servers = new ArrayList<>();
-    private final Map<Integer, Integer> weights = new HashMap<>();
-    private final int http = Ports.free();
-    private final int https = Ports.free();
-
-    @TempDir
-    Path folder;
-
-    private HaProxy haproxy;
-    private Edge edge;
-    private Duration responseTime = Duration.ofHours(1);
-
+class EdgeTest extends EdgeFixture {
     EdgeTest() throws IOException {}
-
-    @BeforeEach
-    void start() throws IOException, InterruptedException {
-        haproxy = new HaProxy(
-                PROGRAM,
-                folder,
-                ProcessBuilder.Redirect.to(folder.resolve("stdout").toFile()));
-        configure(Map.of());
-    }
-
-    private void configure(Map<String, String> variables) throws IOException, InterruptedException {
-        edge = new Edge(
-                new Front("127.0.0.1", http, https, List.of(), "", Settings.read(variables::getOrDefault)),
-                "external",
-                haproxy,
-                Map.of());
-        edge.takeCertificates(Map.of(), "", List.of());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        servers.forEach(server -> server.stop(0));
-        if (haproxy != null) {
-            haproxy.close();
-        }
-    }
-
-    /** Answers with its name, the path and the client's protocol. */
-    private int backend(String name) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
-        server.createContext("/", exchange -> {
-            byte[] body = (name + " " + exchange.getRequestURI() + " "
-                            + exchange.getRequestHeaders().get("X-Forwarded-Proto"))
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders()
-                    .set(
-                            "Client",
-                            exchange.getRequestHeaders().get("X-Forwarded-For") + " at "
-                                    + exchange.getRequestHeaders().get("X-Forwarded-Port"));
-            exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/fail") ? 500 : 200, body.length);
-            exchange.getResponseBody().write(body);
-            exchange.close();
-        });
-        server.start();
-        servers.add(server);
-        return server.getAddress().getPort();
-    }
-
-    private App app(String id, String labels, int... ports) {
-        Map<String, String> all = new TreeMap<>(Map.of("HAPROXY_GROUP", "external"));
-        Stream.of(labels.split(";", -1))
-                .map(label -> label.split("=", 2))
-                .forEach(label -> all.put("HAPROXY_0_" + label[0], label[1]));
-        return new App(
-                id,
-                labels,
-                all,
-                List.of(0),
-                List.of(),
-                responseTime,
-                IntStream.of(ports)
-                        .mapToObj(port -> new App.Task(
-                                id + port, "127.0.0.1", List.of(port), "READY", weights.getOrDefault(port, 100)))
-                        .toList());
-    }
-
-    private void route(App... apps) throws InterruptedException {
-        edge.takeApps(List.of(apps));
-        assertThat(edge.state().problems()).allMatch(problem -> problem.contains("redirects to HTTPS"));
-    }
-
-    private static String get(int port, String host, String path, String... headers) throws IOException {
-        try (Socket socket = new Socket(LOOPBACK, port)) {
-            return get(socket, host, path, headers);
-        }
-    }
-
-    private static String get(Socket socket, String host, String path, String... headers) throws IOException {
-        socket.getOutputStream()
-                .write(("GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n"
-                                + Stream.of(headers)
-                                        .map(header -> header + "\r\n")
-                                        .collect(Collectors.joining()) + "\r\n")
-                        .getBytes(StandardCharsets.UTF_8));
-        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    }
-
-    private Json status() throws IOException {
-        return StatusPage.of("here", edge.state(), haproxy.statistics())
-                .get("routes")
-                .items()
-                .get(0);
-    }
 
     @Test
     void routesByHostPathAndPort() throws IOException, InterruptedException {
