@@ -15,6 +15,7 @@ import io.slipway.agent.container.process.ProcessSettings;
 import io.slipway.agent.container.process.TaskIsolation;
 import io.slipway.agent.jdk.MachineJdks;
 import io.slipway.agent.logs.TaskOutputs;
+import io.slipway.agent.machine.NetworkFolders;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.TaskInfo;
@@ -73,6 +74,7 @@ record ContainerSetup(
     Attributes describe(Attributes given) {
         Attributes attributes = AgentFeature.PROCESS_VOLUMES.describe(given, isolation.canMount() && socket != null);
         attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
+        attributes = NetworkFolders.describe(AgentFeature.NAMED_VOLUMES.describe(attributes, true));
         if (socket != null) {
             attributes = EngineMachine.describe(attributes, socket);
         }

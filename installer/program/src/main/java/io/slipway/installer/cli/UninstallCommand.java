@@ -1,6 +1,7 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.terminal.Format;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.inventory.HostSpec;
@@ -40,6 +41,7 @@ final class UninstallCommand extends HostsCommand {
     void run() {
         try (Session session = session()) {
             String name = session.inventory().clusterName();
+            listData(session);
             if (!yes) {
                 confirm(name);
             }
@@ -99,6 +101,21 @@ final class UninstallCommand extends HostsCommand {
                 .orElse("");
         if (!answer.equals(name)) {
             throw CommandException.usage("nothing was removed; type the name of the cluster, or use --yes");
+        }
+    }
+
+    /** A cluster that does not answer can still be uninstalled. */
+    private void listData(Session session) {
+        try {
+            DataGuard guard = new DataGuard(
+                    session.cluster().answering(session.inventory().masters()),
+                    context().clock().now(),
+                    terminal()::note);
+            guard.deleting(guard.volumes("/").stream()
+                    .filter(one -> one.engine().isEmpty())
+                    .toList());
+        } catch (RuntimeException e) {
+            terminal().note("The volumes are not listed, because no master answers.");
         }
     }
 }

@@ -86,12 +86,17 @@ public final class NodeRemoval {
                 gone
                         ? "nothing was changed, because the machine is not gone: it answers the masters"
                         : "nothing was changed, because data would be lost");
-        return all.stream().filter(NodeVolumes::exist).map(NodeVolumes::text).toList();
+        return all.stream()
+                .filter(NodeVolumes::exist)
+                .map(one -> one.text(setting.clock().now()))
+                .toList();
     }
 
     private void refuse(List<NodeVolumes> nodes, String why) {
-        String lists =
-                nodes.stream().filter(NodeVolumes::exist).map(NodeVolumes::text).collect(Collectors.joining("\n"));
+        String lists = nodes.stream()
+                .filter(NodeVolumes::exist)
+                .map(one -> one.text(setting.clock().now()))
+                .collect(Collectors.joining("\n"));
         if (!lists.isEmpty() && !setting.deleteVolumes()) {
             throw new RolloutException(why + ".\n" + lists + "\n" + NodeVolumes.REMEDY);
         }
@@ -107,7 +112,7 @@ public final class NodeRemoval {
                         .orThrow());
     }
 
-    private List<Volumes.Volume> recorded(String address) {
+    private List<Volumes.Volume> volumes() {
         List<Volumes.Volume> all = new ArrayList<>();
         Poller.until(setting.clock(), ANSWER_LIMIT, "the list of volumes", () -> {
             try {
@@ -119,7 +124,14 @@ public final class NodeRemoval {
             }
             return Optional.empty();
         });
-        return all.stream().filter(volume -> volume.host().equals(address)).toList();
+        return all;
+    }
+
+    private List<Volumes.Volume> recorded(String address) {
+        return volumes().stream()
+                .filter(volume ->
+                        volume.host().equals(address) && !volume.state().equals("lost"))
+                .toList();
     }
 
     /**
@@ -210,8 +222,22 @@ public final class NodeRemoval {
         boolean admitted = ask("the certificate to be revoked", nodes -> nodes.revoke(address));
         agent.ifPresent(one -> {
             boolean unused = ask("the agent to be removed", nodes -> removed(nodes, one.id()));
+            if (setting.deleteVolumes()) {
+                giveUpVolumes(one);
+            }
         });
         return admitted || agent.isPresent();
+    }
+
+    /** Otherwise their users would wait for a restore. */
+    private void giveUpVolumes(Node agent) {
+        Poller.until(setting.clock(), ANSWER_LIMIT, "its volumes to be given up", () -> {
+            List<Volumes.Volume> left = volumes().stream()
+                    .filter(one -> one.isRecorded() && one.agentId().equals(agent.id()))
+                    .toList();
+            left.stream().filter(one -> one.state().equals("lost")).forEach(client().volumes()::remove);
+            return left.stream().findFirst().map(one -> one.title() + " is " + one.state());
+        });
     }
 
     /** It may have been removed by an earlier request whose response was lost. */

@@ -1,8 +1,11 @@
 package io.slipway.installer.rollout;
 
+import io.slipway.cli.command.DataGuard;
 import io.slipway.client.Volumes;
 import io.slipway.installer.steps.HostVolume;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,12 +37,13 @@ record NodeVolumes(String host, List<Volumes.Volume> recorded, List<HostVolume> 
     }
 
     /** A heading, and a line for each. */
-    String text() {
+    String text(Instant now) {
         Stream<String> others = found.stream()
-                .filter(one ->
-                        recorded.stream().noneMatch(volume -> volume.folder().equals(one.name())))
+                .filter(one -> recorded.stream()
+                        .noneMatch(volume -> volume.folder().equals(one.name())
+                                || volume.engine().equals(Optional.of(one.name()))))
                 .map(HostVolume::text);
-        return Stream.concat(recorded.stream().map(NodeVolumes::text), others)
+        return Stream.concat(recorded.stream().map(one -> text(one) + ", " + DataGuard.backup(one, now)), others)
                 .collect(Collectors.joining("\n  ", host + " has volumes:\n  ", ""));
     }
 

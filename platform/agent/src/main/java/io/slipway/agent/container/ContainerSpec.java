@@ -2,6 +2,7 @@ package io.slipway.agent.container;
 
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ContainerInfo;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -80,5 +81,15 @@ public record ContainerSpec(
     @Override
     public String toString() {
         return "container " + id + " in " + sandbox;
+    }
+
+    /** Whether its image has one of its folders only through read-only mounts. */
+    public boolean onlyReads(Path folder) {
+        return image != null
+                && image.container().mounts().stream()
+                        .filter(mount -> mount.source().equals(new ContainerInfo.Source.HostPath(folder.toString())))
+                        .map(ContainerInfo.Mount::readOnly)
+                        .reduce(Boolean::logicalAnd)
+                        .orElse(false);
     }
 }

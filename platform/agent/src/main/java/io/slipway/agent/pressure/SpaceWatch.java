@@ -2,6 +2,7 @@ package io.slipway.agent.pressure;
 
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.machine.FolderSizes;
+import io.slipway.agent.volume.NamedMounts;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.json.JsonCodec;
 import io.slipway.mesosapi.PersistentVolume;
@@ -98,6 +99,14 @@ public final class SpaceWatch {
 
     /** Watches the volumes of a task from now on. */
     public void watch(TaskRecord record) {
+        new NamedMounts(volumes, record.task()).folders().forEach((volume, folder) -> {
+            if (volume.exclusive() || volume.id().contains("#named-")) { // else its owner knows its size
+                watch(
+                        folder,
+                        new PersistentVolume(volume.id(), volume.name(), volume.sizeMb()),
+                        record.task().taskId().value());
+            }
+        });
         for (PersistentVolume volume : record.task().volumes()) {
             watch(
                     volumes.folder(Volumes.Place.of(

@@ -23,6 +23,11 @@ public interface ForeignFiles {
      */
     Optional<FileTools> asRoot(boolean forImage) throws IOException;
 
+    /** The volumes of the engine; empty without one. */
+    default Optional<EngineStore> store() {
+        return Optional.empty();
+    }
+
     /** A change by the agent itself. */
     interface Change {
         void make() throws IOException;

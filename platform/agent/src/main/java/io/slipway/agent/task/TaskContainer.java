@@ -11,6 +11,7 @@ import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.jdk.Jdk;
+import io.slipway.agent.volume.NamedMounts;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
@@ -247,6 +248,8 @@ final class TaskContainer {
                 .forEach(volume -> folders.add(
                         services.volumes().folder(Volumes.Place.of(record.frameworkId(), volume, task.resources()))));
         folders.addAll(services.groupFolders().sharedBy(record));
+        NamedMounts named = new NamedMounts(services.volumes(), task);
+        folders.addAll(named.folders().values());
         if (secrets.hasFiles()) {
             folders.add(services.secretFiles().folder(record.containerId()));
         }
@@ -257,7 +260,7 @@ final class TaskContainer {
                 ? null
                 : new ImageSpec(
                         info.image(),
-                        services.groupFolders().mounted(record, info),
+                        services.groupFolders().mounted(record, named.mounted(info)),
                         command.entrypoint(),
                         task.taskId(),
                         group,

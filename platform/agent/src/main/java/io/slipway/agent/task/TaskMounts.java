@@ -7,6 +7,7 @@ import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.process.ProcessMounts;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.volume.NamedMounts;
 import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerInfo;
@@ -29,9 +30,10 @@ record TaskMounts(TaskRecord record, TaskServices services) {
         ContainerInfo container = record.task().container();
         return container == null || ContainerKind.of(record.task()) != ContainerKind.PROCESS
                 ? List.of()
-                : container.mounts().stream()
-                        .filter(mount -> !(mount.source() instanceof Source.GroupFolder))
-                        .toList();
+                : new NamedMounts(services.volumes(), record.task())
+                        .mounted(container).mounts().stream()
+                                .filter(mount -> !(mount.source() instanceof Source.GroupFolder))
+                                .toList();
     }
 
     private List<Source.EngineVolume> external() {

@@ -4,6 +4,7 @@ import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.DiskFull;
 import io.slipway.agent.container.LaunchException;
+import io.slipway.agent.volume.NamedMounts;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
@@ -41,6 +42,7 @@ final class TaskPreparation {
                 services.volumes().link(record.task().agentId(), place, volume, record.sandbox());
             }
             services.groupFolders().link(record);
+            new NamedMounts(services.volumes(), record.task()).provide(record.sandbox());
             new TaskMounts(record, services).link();
         } catch (IllegalArgumentException e) {
             throw e;

@@ -309,7 +309,9 @@ public final class TaskRegistry {
                 .map(run -> run.record().task())
                 .anyMatch(task -> task.volumes().stream()
                                 .anyMatch(volume -> volume.persistenceId().equals(id))
-                        || sharesVolume(task.container(), id));
+                        || sharesVolume(task.container(), id)
+                        || task.namedVolumes().stream()
+                                .anyMatch(volume -> volume.id().equals(id)));
     }
 
     private static boolean sharesVolume(@Nullable ContainerInfo container, String id) {

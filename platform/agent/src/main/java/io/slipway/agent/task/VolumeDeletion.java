@@ -49,6 +49,9 @@ public final class VolumeDeletion {
         tasks.all().stream()
                 .filter(run -> run.active() && run.record().frameworkId().equals(frameworkId))
                 .forEach(run -> run.record().task().volumes().forEach(volume -> used.add(volume.persistenceId())));
+        tasks.all().stream()
+                .filter(TaskRun::active)
+                .forEach(run -> run.record().task().namedVolumes().forEach(volume -> used.add(volume.id())));
         return used;
     }
 

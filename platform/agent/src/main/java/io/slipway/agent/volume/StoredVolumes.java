@@ -52,6 +52,17 @@ record StoredVolumes(Volumes volumes) {
         return found;
     }
 
+    /** For the volumes that an earlier release has created. */
+    void enterInLedger() throws IOException {
+        for (Path root : roots()) {
+            for (Path owner : folders(root.resolve("volumes"))) {
+                for (Path folder : folders(owner)) {
+                    volumes.ledger().add(decoded(folder));
+                }
+            }
+        }
+    }
+
     private List<Path> roots() {
         return Stream.concat(Stream.of(volumes.work()), volumes.disks().stream().map(Path::of))
                 .toList();

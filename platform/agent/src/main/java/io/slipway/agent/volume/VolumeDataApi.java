@@ -79,6 +79,7 @@ public final class VolumeDataApi {
         this.blocking = blocking;
         try {
             stored.unfinished().forEach(folder -> blocking.execute(() -> discard(folder)));
+            stored.enterInLedger();
         } catch (IOException e) {
             LOG.warn("cannot look for unfinished copies of volumes: {}", e.toString());
         }
@@ -98,6 +99,13 @@ public final class VolumeDataApi {
         on(router, "read", VolumeCalls.Read.class, this::read);
         on(router, "write", VolumeCalls.Write.class, this::write);
         on(router, "install", VolumeCalls.Session.class, this::install);
+        on(
+                router,
+                "engine",
+                VolumeCalls.EngineName.class,
+                call -> new VolumeCalls.EngineListing(
+                        volumes.engine().find(call.name()).stream().toList()));
+        on(router, "export", VolumeCalls.EngineName.class, call -> export(call.name()));
         on(router, "delete", VolumeCalls.Delete.class, this::delete);
     }
 
@@ -125,16 +133,38 @@ public final class VolumeDataApi {
 
     private VolumeCalls.Listing list(VolumeCalls.Search search) throws IOException {
         Map<String, Path> found = stored.of(search.framework(), search.known());
-        found.keySet().removeIf(id -> !id.startsWith(search.prefix()));
+        Predicate<String> wanted =
+                id -> id.startsWith(search.prefix()) || search.known().contains(id);
+        found.keySet().removeIf(wanted.negate());
+        EngineBacked backed = new EngineBacked(volumes, search.framework());
+        for (Map.Entry<String, String> one : Objects.requireNonNullElse(search.engines(), Map.<String, String>of())
+                .entrySet()) {
+            backed.tie(one.getKey(), one.getValue());
+        }
+        Map<String, String> engines = backed.all();
+        for (String id : engines.keySet().stream().filter(wanted).toList()) {
+            backed.find(id).ifPresent(volume -> found.put(id, Path.of(volume.folder())));
+        }
         Map<Path, Long> used = search.measure() ? usage.of(found.values()) : Map.of();
         List<VolumeCalls.Stored> all = new ArrayList<>();
         found.forEach((id, folder) -> all.add(new VolumeCalls.Stored(
-                id, folder.toString(), used.get(folder), folder.toFile().getUsableSpace())));
+                id,
+                folder.toString(),
+                used.get(folder),
+                folder.toFile().getUsableSpace(),
+                volumes.disks().stream()
+                        .filter(disk -> folder.startsWith(Path.of(disk, "volumes")))
+                        .findFirst()
+                        .orElse(null),
+                engines.get(id))));
         return new VolumeCalls.Listing(all);
     }
 
     private Path folder(String framework, String id) throws IOException {
-        Path folder = stored.of(framework, List.of(id)).get(id);
+        Path folder = new EngineBacked(volumes, framework)
+                .find(id)
+                .map(volume -> Path.of(volume.folder()))
+                .orElse(stored.of(framework, List.of(id)).get(id));
         if (folder == null) {
             throw new IOException("there is no folder of volume " + id + "; check that its disk is mounted");
         }
@@ -157,10 +187,29 @@ public final class VolumeDataApi {
         if (!read.live()) {
             requireUnused(read.id());
         }
+        String engine = new EngineBacked(volumes, read.framework()).all().get(read.id());
+        if (engine != null) {
+            return export(engine);
+        }
         return start("read volume " + read.id(), session -> {
             try (OutputStream archive = new FastGzip(new BufferedOutputStream(session.output(), BUFFER_BYTES))) {
                 return Tar.pack(volumes.files().asRoot(false).orElse(FileTools.own()), folder, archive) ? 0 : 1;
             }
+        });
+    }
+
+    /** The exit code is 1 if a container has it, so that its files may have changed. */
+    private VolumeCalls.Session export(String name) throws IOException {
+        return start("read the engine's volume " + name, session -> {
+            try (OutputStream archive = new FastGzip(new BufferedOutputStream(session.output(), BUFFER_BYTES))) {
+                volumes.engine().export(name, archive);
+            }
+            return volumes.engine()
+                            .find(name)
+                            .filter(volume -> volume.containers().isEmpty())
+                            .isPresent()
+                    ? 0
+                    : 1;
         });
     }
 
@@ -206,8 +255,7 @@ public final class VolumeDataApi {
         Path aside = StoredVolumes.replaced(volumes.folder(place), keepAs);
         synchronized (StagedVolume.CREATING) {
             requireUnused(place.id());
-            volumes.provide(agent.get(), place);
-            staged.replace(aside);
+            volumes.replace(agent.get(), place, staged, aside);
         }
         if (StagedVolume.isEmpty(aside)) {
             Files.delete(aside);
@@ -230,7 +278,9 @@ public final class VolumeDataApi {
 
     private VolumeCalls.Delete delete(VolumeCalls.Delete delete) throws IOException {
         requireUnused(delete.id());
-        volumes.delete(folder(delete.framework(), delete.id()));
+        if (!new EngineBacked(volumes, delete.framework()).delete(delete.id())) {
+            volumes.delete(folder(delete.framework(), delete.id()));
+        }
         return delete;
     }
 }

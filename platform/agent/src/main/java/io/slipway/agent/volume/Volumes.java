@@ -2,7 +2,9 @@ package io.slipway.agent.volume;
 
 import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.staging.EngineStore;
 import io.slipway.agent.staging.ForeignFiles;
+import io.slipway.agent.staging.SharedFolder;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
@@ -152,13 +154,35 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
     /**
      * Creates the volume unless it exists, and returns its folder.
      *
-     * @throws IllegalArgumentException if its disk is missing; the message is for the task's owner
+     * @throws IllegalArgumentException if its disk or its data is missing; the message is for the task's owner
      */
     Path provide(AgentId agent, Place place) throws IOException {
         checkDisk(place);
         synchronized (StagedVolume.CREATING) { // the tasks of a group start at the same time
-            return make(agent, root(place), folder(place));
+            StagedVolume.finish(files, folder(place));
+            if (!Files.isDirectory(folder(place))) {
+                ledger().requireNew(place.id, folder(place));
+            }
+            Path folder = make(agent, root(place), folder(place));
+            ledger().add(place.id);
+            return folder;
         }
+    }
+
+    /** Makes staged content the volume, whose folder may be missing. The caller holds the lock for creating. */
+    void replace(AgentId agent, Place place, StagedVolume staged, Path aside) throws IOException {
+        checkDisk(place);
+        make(agent, root(place), folder(place));
+        staged.replace(aside);
+        ledger().add(place.id);
+    }
+
+    VolumeLedger ledger() {
+        return new VolumeLedger(work);
+    }
+
+    EngineStore engine() throws IOException {
+        return files.store().orElseThrow(() -> new IOException("this agent has no container engine"));
     }
 
     /** @throws IllegalArgumentException if the disk is missing; the message is for users */
@@ -202,6 +226,7 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
 
     /** Deletes a volume with all its data and what restores have replaced, if it exists. */
     public void destroy(FrameworkId framework, String persistenceId) throws IOException {
+        new EngineBacked(this, framework.value()).delete(persistenceId);
         destroy(new Place(framework, persistenceId, null));
         for (String disk : disks) {
             destroy(new Place(framework, persistenceId, disk));
@@ -221,6 +246,7 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
     void delete(Path folder) throws IOException {
         files.delete(folder);
         Files.deleteIfExists(owner(folder));
+        Files.deleteIfExists(SharedFolder.marker(folder));
         LOG.info("deleted volume {}", folder);
     }
 }

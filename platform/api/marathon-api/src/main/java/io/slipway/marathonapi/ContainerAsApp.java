@@ -1,6 +1,7 @@
 package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PodDefinition.PodVolume;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -80,6 +81,10 @@ final class ContainerAsApp {
         ObjectNode json = AppJson.object().put("containerPath", mount.path());
         if (volume instanceof PodVolume.Host host) {
             return Optional.of(json.put("hostPath", host.path()).put("mode", mount.readOnly() ? "RO" : "RW"));
+        }
+        if (volume instanceof PodVolume.Named named) {
+            return Optional.of(json.put("mode", mount.readOnly() ? "RO" : "RW")
+                    .set("named", JsonCodec.PLAIN.tree(named.volume())));
         }
         return volume instanceof PodVolume.Secret secret
                 ? Optional.of(json.put("secret", secret.secret()))

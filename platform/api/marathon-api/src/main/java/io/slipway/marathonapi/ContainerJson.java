@@ -58,6 +58,9 @@ final class ContainerJson {
             json.put("mode", "RW").set("persistent", persistent(persistent));
             return json;
         }
+        if (volume instanceof Volume.Named named) {
+            return json.put("mode", mode(named.readOnly())).set("named", JsonCodec.PLAIN.tree(named.volume()));
+        }
         if (volume instanceof Volume.External external) {
             json.put("mode", mode(external.readOnly())).set("external", external(external));
             return json;

@@ -52,6 +52,10 @@ final class ContainerReader {
             }
             return persistent;
         }
+        NamedVolume named = fields.object("named", ContainerReader::named);
+        if (named != null) {
+            return new Volume.Named(path, readOnly, named);
+        }
         Volume.External external = fields.object("external", inner -> external(inner, path, readOnly));
         if (external != null) {
             return external;
@@ -78,6 +82,11 @@ final class ContainerReader {
                 fields.longInteger("maxSize"),
                 profile,
                 constraints);
+    }
+
+    static NamedVolume named(JsonFields fields) {
+        return new NamedVolume(
+                fields.required("name"), fields.integerOrDefault("size"), fields.flagOrDefault("shared"));
     }
 
     private static Volume.External external(JsonFields fields, String path, boolean readOnly) {

@@ -109,6 +109,10 @@ public record PodDefinition(
             }
         }
 
+        /** A volume that has a name in a group. */
+        @Since(level = NamedVolume.LEVEL, feature = "a named volume")
+        record Named(String name, NamedVolume volume) implements PodVolume {}
+
         /** A file with a secret. */
         record Secret(String name, String secret) implements PodVolume {}
     }

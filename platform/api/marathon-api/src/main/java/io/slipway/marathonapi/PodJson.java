@@ -125,6 +125,8 @@ public final class PodJson {
             json.put("host", host.path());
         } else if (volume instanceof PodVolume.Persistent kept) {
             json.set("persistent", ContainerJson.persistent(kept.volume()));
+        } else if (volume instanceof PodVolume.Named named) {
+            json.set("named", JsonCodec.PLAIN.tree(named.volume()));
         } else if (volume instanceof PodVolume.Secret secret) {
             json.put("secret", secret.secret());
         }

@@ -163,6 +163,10 @@ final class PodReader {
         if (persistent != null) {
             return new PodVolume.Persistent(persistent);
         }
+        NamedVolume named = fields.object("named", ContainerReader::named);
+        if (named != null) {
+            return new PodVolume.Named(name, named);
+        }
         String host = fields.text("host");
         String secret = fields.text("secret");
         if (host != null) {

@@ -66,6 +66,9 @@ final class PodRules {
         for (int i = 0; i < pod.volumes().size(); i++) {
             PodDefinition.PodVolume volume = pod.volumes().get(i);
             name("/volumes(" + i + ")/name", volume.name(), names);
+            if (volume instanceof PodDefinition.PodVolume.Named named) {
+                namedVolume("/volumes(" + i + ")", named);
+            }
             if (volume instanceof PodDefinition.PodVolume.Persistent kept) {
                 VolumeRules.checkDisk("/volumes(" + i + ")/persistent", kept.volume(), violations);
             }
@@ -244,5 +247,17 @@ final class PodRules {
                             + ") must be less or equal to expungeAfterSeconds (" + after.expungeAfterSeconds() + ")");
         }
         RoleRules.check(pod, "/scheduling/placement/acceptedResourceRoles", violations);
+    }
+
+    private void namedVolume(String at, PodDefinition.PodVolume.Named named) {
+        for (PodContainer container : pod.containers()) {
+            container.mounts().stream()
+                    .filter(mount -> mount.name().equals(named.name()))
+                    .forEach(mount -> new NamedVolumeRules(pod, false, violations)
+                            .check(
+                                    at,
+                                    new Volume.Named(mount.path(), mount.readOnly(), named.volume()),
+                                    container.image() != null));
+        }
     }
 }

@@ -149,7 +149,8 @@ public record ReleaseJob(
         AppDefinition app = AppSpecs.apply(new AppUpdate(id(), json), null, false);
         if (app.isResident()) {
             throw ValidationFailure.notValid(
-                    "/container/volumes", "a job has no persistent volumes; use a host path or an external volume");
+                    "/container/volumes",
+                    "a job has no persistent volumes; use a named volume, a host path or an external volume");
         }
         return app;
     }
@@ -181,7 +182,17 @@ public record ReleaseJob(
             // These belong to instances that keep running.
             volumes.removeIf(volume -> volume.has("persistent")
                     || persistent.contains(volume.path("hostPath"))
-                    || (volume.has("external") && !volume.at("/external/shared").asBoolean()));
+                    || (volume.has("external") && !volume.at("/external/shared").asBoolean())
+                    || (volume.has("named")
+                            && !volume.at("/named/shared").asBoolean()
+                            && !volume.path("mode").asText().equals("RO")));
+            PathId group = PathId.absolute(json.path("id").asText()).parent();
+            volumes.valueStream()
+                    .filter(volume -> volume.has("named"))
+                    .map(volume -> volume.withObjectProperty("named"))
+                    .forEach(named -> named.put(
+                            "name",
+                            NamedVolume.fullName(group, named.path("name").asText())));
         }
         return json;
     }

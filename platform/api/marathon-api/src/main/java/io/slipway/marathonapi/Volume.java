@@ -77,6 +77,19 @@ public sealed interface Volume {
         public External {
             options = Copies.of(options);
         }
+
+        /** Its driver; empty for the engine's default. */
+        public String driver() {
+            return options.getOrDefault("dvdi/driver", options.getOrDefault("driver", ""));
+        }
+
+        /** Whether its data is a folder of the engine, of which each node has its own. */
+        public boolean isLocal() {
+            return driver().isEmpty()
+                    || (driver().equals("local")
+                            && !options.containsKey("dvdi/device")
+                            && !options.containsKey("device"));
+        }
     }
 
     /**
@@ -85,6 +98,15 @@ public sealed interface Volume {
      * @param secret name of the secret in the app
      */
     record Secret(String containerPath, String secret) implements Volume {}
+
+    /** A volume that has a name in a group. */
+    @Since(level = NamedVolume.LEVEL, feature = "a named volume")
+    record Named(String containerPath, boolean readOnly, NamedVolume volume) implements Volume {
+        /** Whether the task writes to it, and expects to be the only one. */
+        public boolean isExclusive() {
+            return !readOnly && !volume.shared();
+        }
+    }
 
     /** The kinds of disks. */
     enum DiskType {

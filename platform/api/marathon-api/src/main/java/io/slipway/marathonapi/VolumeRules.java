@@ -69,6 +69,9 @@ final class VolumeRules {
             Volume volume = volumes.get(i);
             if (volume instanceof Volume.Persistent persistent) {
                 persistent(path, persistent);
+            } else if (volume instanceof Volume.Named named) {
+                new NamedVolumeRules(app, !layout.equals(Layout.APP), violations)
+                        .check(path, named, !app.images().isEmpty());
             } else if (volume.containerPath().isEmpty()) {
                 add(path + "/containerPath", "must not be empty");
             } else if (volume instanceof Volume.External && isDots(volume.containerPath())) {
@@ -165,15 +168,21 @@ final class VolumeRules {
         }
     }
 
-    /** Only the sizes of persistent volumes can change, because their data stays where it is. */
+    /**
+     * A change may add persistent volumes, or drop some, whose data stays. Both at once would give a path that was
+     * corrected an empty volume, and a definition without any has probably left them out by mistake.
+     */
     static List<Violation> checkChange(String path, RunSpec before, RunSpec after) {
-        return !before.isResident() || withoutSizes(before).equals(withoutSizes(after))
+        boolean adds = withoutSizes(after).containsAll(withoutSizes(before));
+        boolean drops = withoutSizes(before).containsAll(withoutSizes(after))
+                && (after.isResident() || !DataUse.of(after).named().isEmpty());
+        return adds || drops
                 ? List.of()
                 : List.of(new Violation(
                         path,
                         "Services with persistent volumes configured may not change their volumes, except for"
-                                + " their size. Remove the service without wiping it, and create it again: volumes with"
-                                + " the same path keep their data."));
+                                + " their size, or by adding or dropping some. Remove the service without wiping it, and create it"
+                                + " again: volumes with the same path keep their data."));
     }
 
     private static List<Volume.Persistent> withoutSizes(RunSpec app) {

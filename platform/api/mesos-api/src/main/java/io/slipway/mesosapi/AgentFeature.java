@@ -23,12 +23,18 @@ public enum AgentFeature {
     /** The field {@code files}. */
     CONFIG_FILES("config-files", "cannot give config files to a task; upgrade it to Slipway 0.2"),
 
+    /** Volumes that have a name in a group. */
+    NAMED_VOLUMES("named-volumes", "cannot mount a named volume; upgrade it to Slipway 0.3"),
+
     /** A network namespace for a task without an image. */
     PROCESS_NETWORKS(
             "process-networks",
             "cannot give a network of its own to a task without an image; that needs"
                     + " Slipway 0.2 as root on Linux, with a container engine. Or use the network mode host"),
     ;
+
+    /** The attribute with the mount points of an agent's network file systems, which other nodes may have too. */
+    public static final String NETWORK_FOLDERS = "network-folders";
 
     /** The value of the attribute. */
     public static final String YES = "yes";

@@ -111,6 +111,25 @@ public record ContainerInfo(
         /** A folder or file of the host. */
         record HostPath(String path) implements Source {}
 
+        /**
+         * A volume that tasks of several frameworks can mount. Only the masters' own frameworks may ask for one.
+         *
+         * @param name its full name
+         * @param owner the framework in whose folder it is
+         * @param disk the root of the further disk that it is on
+         * @param engine the volume of the engine that has its data, in place of a folder
+         * @param exclusive whether the task is its only writer, so that its user may own all files
+         */
+        record Named(
+                String name,
+                String owner,
+                String id,
+                long sizeMb,
+                @Nullable String disk,
+                @Nullable String engine,
+                boolean exclusive)
+                implements Source {}
+
         /** A volume of the engine. */
         record EngineVolume(String driver, String name, Map<String, String> options) implements Source {
             /** Copies the map. */

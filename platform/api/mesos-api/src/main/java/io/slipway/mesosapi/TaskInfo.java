@@ -3,6 +3,7 @@ package io.slipway.mesosapi;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -155,6 +156,31 @@ public record TaskInfo(
     /** A copy with another container. */
     public TaskInfo in(@Nullable ContainerInfo other) {
         return copy(resources, command, role, other, group, options);
+    }
+
+    /** A copy with these mounts in addition. */
+    public TaskInfo mounting(List<ContainerInfo.Mount> more) {
+        ContainerInfo own = Objects.requireNonNullElse(container, ContainerInfo.of(List.of()));
+        return more.isEmpty()
+                ? this
+                : copy(
+                        resources,
+                        command,
+                        role,
+                        own.withMounts(Stream.concat(own.mounts().stream(), more.stream())
+                                .toList()),
+                        group,
+                        options);
+    }
+
+    /** The named volumes that it mounts. */
+    public List<ContainerInfo.Source.Named> namedVolumes() {
+        return Stream.ofNullable(container)
+                .flatMap(own -> own.mounts().stream())
+                .map(ContainerInfo.Mount::source)
+                .filter(ContainerInfo.Source.Named.class::isInstance)
+                .map(ContainerInfo.Source.Named.class::cast)
+                .toList();
     }
 
     /** A copy with other options. */

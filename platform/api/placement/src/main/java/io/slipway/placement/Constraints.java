@@ -106,7 +106,7 @@ public final class Constraints {
     static Optional<String> value(String field, Node node) {
         return switch (field) {
             case "hostname", "@hostname" -> Optional.of(node.hostname());
-            case "@agent" -> Optional.of(node.agentId().value());
+            case "@agent", DataAccess.FIELD -> Optional.of(node.agentId().value());
             case "@region" -> attribute("region", node.attributes());
             case "@zone" -> attribute("zone", node.attributes());
             default -> attribute(field, node.attributes());

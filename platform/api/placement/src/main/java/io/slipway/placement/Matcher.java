@@ -218,6 +218,16 @@ final class Matcher {
             Optional<String> broken = Constraints.broken(constraint, here, others, requirements.instances());
             if (broken.isPresent() && constraint.equals(Constraints.OWN_HOST)) {
                 rejectSharedHost();
+            } else if (broken.isPresent() && constraint.field().equals(DataAccess.FIELD)) {
+                reject(
+                        RejectReason.UnfulfilledConstraint,
+                        () -> rejection(
+                                RejectReason.UnfulfilledConstraint,
+                                "data",
+                                "",
+                                node.agentId().value(),
+                                0,
+                                "does not have its data; 'slipway volume list' shows where that is"));
             } else if (broken.isPresent()) {
                 String text = constraint.field() + " " + constraint.operator()
                         + (constraint.value() == null ? "" : " " + constraint.value());

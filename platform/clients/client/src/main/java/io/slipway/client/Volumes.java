@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.id.Ids;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,12 +40,12 @@ public final class Volumes {
             return json.get("id").text("");
         }
 
-        /** The id of its app or pod. */
+        /** The id of its app or pod; for a volume that no instance owns, of its group. */
         public String app() {
             return json.get("app").text("");
         }
 
-        /** The index of its instance; empty for a folder that the masters have no record of. */
+        /** The index of its instance; empty if no instance owns it. */
         public Optional<Long> instance() {
             return json.get("instance").number().map(BigDecimal::longValue);
         }
@@ -54,7 +55,7 @@ public final class Volumes {
             return json.get("path").text("");
         }
 
-        /** {@code in-use}, {@code kept} or {@code orphan}. */
+        /** {@code in-use}, {@code kept}, {@code orphan} or {@code lost}. */
         public String state() {
             return json.get("state").text("");
         }
@@ -92,9 +93,85 @@ public final class Volumes {
             return json.get("usedBytes").number().map(BigDecimal::longValue);
         }
 
+        /** {@code persistent} for that of an instance, {@code named}, {@code engine} or {@code host}. */
+        public String kind() {
+            return json.get("kind").text("persistent");
+        }
+
+        /** Its full name, such as {@code /shop/uploads}, and then earlier ones that still work; may be empty. */
+        public List<String> names() {
+            return json.get("names").texts();
+        }
+
+        /** Its name, or else its id. */
+        public String title() {
+            return names().stream().findFirst().orElse(id());
+        }
+
+        /** The paths of the apps, pods and jobs that mount it. */
+        public List<String> users() {
+            return json.get("users").texts();
+        }
+
+        /** The volume of the container engine that has its data; empty for a folder of the agent. */
+        public Optional<String> engine() {
+            return json.get("engine").text();
+        }
+
+        /** Whether the masters know it. */
+        public boolean isRecorded() {
+            return json.get("recorded").flag(instance().isPresent());
+        }
+
+        /** When its last good backup was taken. */
+        public Optional<Instant> lastBackup() {
+            return json.get("lastBackup").text().map(Instant::parse);
+        }
+
         /** Of its disk. */
         public Optional<Long> freeBytes() {
             return json.get("freeBytes").number().map(BigDecimal::longValue);
+        }
+    }
+
+    /** A local volume of a node's container engine. */
+    public record EngineVolume(Json json) {
+        /** Its name in the engine. */
+        public String name() {
+            return json.get("name").text("");
+        }
+
+        /** The id of its node. */
+        public String agentId() {
+            return json.get("agentId").text("");
+        }
+
+        /** The host of its node. */
+        public String host() {
+            return json.get("host").text("");
+        }
+
+        /** The names of the running containers that mount it. */
+        public List<String> containers() {
+            return json.get("containers").texts();
+        }
+
+        /** The id under which the masters know it, if they do. */
+        public Optional<String> volume() {
+            return json.get("volume").text();
+        }
+    }
+
+    /** The result of {@link #findInEngines}. */
+    public record EngineVolumes(Json json) {
+        /** One for each engine that has it. */
+        public List<EngineVolume> volumes() {
+            return json.get("volumes").items().stream().map(EngineVolume::new).toList();
+        }
+
+        /** About the nodes that could not be asked. */
+        public List<String> warnings() {
+            return json.get("warnings").texts();
         }
     }
 
@@ -130,8 +207,8 @@ public final class Volumes {
         private final String path = PATH + "/transfers/" + Ids.secure().uuid();
         private final String query;
 
-        private Transfer(Volume volume) {
-            this.query = "?app=" + Paths.value(volume.app());
+        private Transfer(String owner) {
+            this.query = "?app=" + Paths.value(owner);
         }
 
         public Progress progress() {
@@ -180,12 +257,52 @@ public final class Volumes {
                 "move", volume, node.map(name -> Json.object().with("to", name)).orElse(Json.object()));
     }
 
-    private Transfer start(String kind, Volume volume, Json order) {
-        Transfer transfer = new Transfer(volume);
+    /**
+     * Creates a named volume.
+     *
+     * @param name its full name, such as {@code /shop/uploads}
+     * @param node its id or host; empty to let the masters choose
+     * @param engine the volume of a container engine whose data it gets
+     * @param archive whether the caller sends its content
+     */
+    public Transfer create(String name, Optional<String> node, Optional<String> engine, boolean archive) {
+        return start(
+                groupOf(name),
+                Json.object()
+                        .with("kind", "create")
+                        .with("volume", name)
+                        .with("to", node.map(Json::of).orElse(Json.MISSING))
+                        .with("engine", engine.map(Json::of).orElse(Json.MISSING))
+                        .with("archive", archive));
+    }
+
+    /** The group in the full name of a volume, or in the id of an app. */
+    public static String groupOf(String name) {
+        return name.substring(0, Math.max(1, name.lastIndexOf('/')));
+    }
+
+    /** Gives a volume this full name. Names that definitions still have for it keep working. */
+    public void rename(Volume volume, String name) {
         Json unused = api.send(
-                "PUT",
-                transfer.path + transfer.query,
+                "PATCH",
+                PATH + "?app=" + Paths.value(volume.app()),
+                Json.object().with("id", volume.id()).with("name", name));
+    }
+
+    /** Asks all nodes for a local volume of their engines, on behalf of a group that the caller may change. */
+    public EngineVolumes findInEngines(String group, String name) {
+        return new EngineVolumes(api.get(PATH + "/engine?app=" + Paths.value(group) + "&name=" + Paths.value(name)));
+    }
+
+    private Transfer start(String kind, Volume volume, Json order) {
+        return start(
+                volume.app(),
                 order.with("kind", kind).with("volume", volume.id()).with("agentId", volume.agentId()));
+    }
+
+    private Transfer start(String owner, Json order) {
+        Transfer transfer = new Transfer(owner);
+        Json unused = api.send("PUT", transfer.path + transfer.query, order);
         return transfer;
     }
 

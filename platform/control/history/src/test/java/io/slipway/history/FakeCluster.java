@@ -185,6 +185,7 @@ final class FakeCluster {
                 });
         Group root = Group.empty(PathId.ROOT, time.now());
         return new SchedulerSnapshot(
+                List.of(),
                 time.now(),
                 List.of(versions.isEmpty() ? root : root.withRunSpec(versions.get(0), time.now())),
                 PersistentMap.<PathId, List<RunSpec>>of().with(ID, List.copyOf(versions)),

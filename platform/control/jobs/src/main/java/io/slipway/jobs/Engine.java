@@ -27,6 +27,7 @@ import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
@@ -84,6 +85,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     private final Shell<JobsCore, JobsRecord, Effect> shell;
     private final MasterConnection master;
     private final PriorityReporter priorities;
+    private final JobVolumes volumes;
 
     /** Tasks about which the master has not reported since the last subscription. */
     private final Set<TaskId> unconfirmed = new HashSet<>();
@@ -110,10 +112,11 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         this.context = context;
         EventLoop loop = context.loop();
         this.master = new MasterConnection(loop, gateway, context.ids(), this);
+        this.volumes = new JobVolumes(core::state, config.groups(), () -> submit(changes -> Decision.reply(true)));
         this.priorities = new PriorityReporter(
                 loop,
                 gateway,
-                new JobPriorities(core::state, config.groups(), context.clock()),
+                new JobPriorities(core::state, config.groups(), volumes::access, context.clock()),
                 call -> decide(changes -> changes.send(call)));
         this.shell = new Shell<>(loop, log, Jobs.LOG_NAME, core, this::effect, this);
         JobsMeters.register(context.metrics(), core::state);
@@ -128,6 +131,10 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
             priorities.changed(JobPriorities.matter(core.state()) || !requested.isEmpty()); // a waiting job may change
             return decider.apply(changes(now));
         });
+    }
+
+    VolumeGuests volumes() {
+        return volumes;
     }
 
     JobsState state() {
@@ -183,6 +190,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         return Optional.ofNullable(core.state().jobs().get(run.job()))
                 .map(entry -> priorities.reasons().get(entry.job().path().toString()))
                 .map(preemption -> preemption + "; " + offers)
+                .or(() -> volumes.obstacle(run))
                 .orElse(offers);
     }
 
@@ -417,7 +425,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         int portSeed = context.ids().random().nextInt(Integer.MAX_VALUE / 2);
         decide(changes -> {
             Map<String, Launches.Misfit> reasons = new HashMap<>(waitReasons); // these offers may be for other roles
-            reasons.putAll(Launches.launch(changes, offers, config.tasks(), groups, portSeed));
+            reasons.putAll(Launches.launch(changes, offers, config.tasks(), groups, volumes::access, portSeed));
             reasons.keySet()
                     .retainAll(Launches.ready(changes.state(), changes.now()).stream()
                             .map(Run::job)

@@ -8,6 +8,7 @@ import io.slipway.jobs.state.Run;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -76,6 +77,11 @@ public final class Jobs implements AutoCloseable {
     public Optional<String> sandbox(TaskId task) {
         return engine.frameworkId()
                 .map(framework -> "/framework/" + framework.value() + "/executor/" + task.value() + "/latest");
+    }
+
+    /** For the scheduler, which has the named volumes that jobs mount. */
+    public VolumeGuests volumes() {
+        return engine.volumes();
     }
 
     /** The component's health. */

@@ -105,6 +105,7 @@ final class Inspector {
         apps.forEach(app -> check.find(app).ifPresent(found::add));
         apps.forEach(app -> pins.find(app.spec(), now).ifPresent(found::add));
         AppProblems.orphans(snapshot).forEach(found::add);
+        AppProblems.lostVolumes(snapshot).forEach(found::add);
         snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
         sources.balancers().get().stream().flatMap(RouteProblems::find).forEach(found::add);
         return apps;

@@ -64,12 +64,7 @@ final class EffectRunner {
                 .sorted()
                 .collect(Collectors.joining(", "));
         String host = lost.volumes().get(0).hostname();
-        LOG.warn(
-                "scheduler: agent {} on {} is permanently lost with its volumes {}; their instances restart,"
-                        + " with empty ones",
-                lost.agent(),
-                host,
-                volumes);
+        LOG.warn("scheduler: agent {} on {} is permanently lost with its volumes {}", lost.agent(), host, volumes);
         eventLog.log("volumes-lost", "agent", lost.agent().value(), "host", host, "volumes", volumes);
     }
 }

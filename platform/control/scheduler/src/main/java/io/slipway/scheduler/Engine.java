@@ -3,7 +3,9 @@ package io.slipway.scheduler;
 import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
@@ -110,9 +112,24 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
         return context.connectors();
     }
 
-    /** Any thread. */
     void release(VolumeHolds.Hold hold) {
-        inTerm(present -> present.holds().remove(hold));
+        inTerm(present -> present.data().holds().remove(hold));
+        var unused = submit(builder -> {
+            inTerm(Term::checkVolumes);
+            return Decision.reply(true);
+        });
+    }
+
+    /** Any thread. */
+    DataAccess accessOfJob(RunSpec job) {
+        Term present = term;
+        return present == null || !leading || held
+                ? DataAccess.blocked("the volumes are not known yet")
+                : present.data()
+                        .accessOfJob(
+                                job,
+                                () -> published.snapshot().volumes(),
+                                published.snapshot().framework());
     }
 
     private void inTerm(Consumer<Term> action) {

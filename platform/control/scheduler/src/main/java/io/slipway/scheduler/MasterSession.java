@@ -102,6 +102,7 @@ final class MasterSession implements MasterConnection.Handler {
         this.launchQueue = new LaunchQueue(loop, core, roles, offerDemand, loop::isOpen);
         this.priorities = new AppPriorities(
                 core,
+                decisions.inPlace().data(),
                 config.defaultAcceptedRoles(),
                 launchQueue::isDelayed,
                 source -> new PriorityReporter(loop, context.gateway(), source, this::sendInOrder));
@@ -297,6 +298,7 @@ final class MasterSession implements MasterConnection.Handler {
 
     private LaunchPlan plan(List<Offer> offers) {
         LaunchPlan.Context context = new LaunchPlan.Context(
+                decisions.inPlace().data(),
                 config.frontDoor(),
                 config.defaultAcceptedRoles(),
                 config.placement(),

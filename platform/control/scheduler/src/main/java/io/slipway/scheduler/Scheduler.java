@@ -14,6 +14,7 @@ import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.Survivors;
+import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -143,7 +144,7 @@ public final class Scheduler implements AutoCloseable {
                 operation.apply(new VolumeOperations(builder, config.defaultAcceptedRoles(), config.placement()))));
     }
 
-    /** Lets the instance of {@link VolumeOperations#stop} start again. */
+    /** Lets the instances of {@link VolumeOperations#stop} start again. */
     public void release(VolumeHolds.Hold hold) {
         engine.release(hold);
         CompletableFuture<Boolean> unused = engine.resetDelay(hold.app());
@@ -152,6 +153,12 @@ public final class Scheduler implements AutoCloseable {
     /** Where the checks of releases send their queries and commands. */
     public void checkWith(Probes probes) {
         engine.connectors().probes = probes;
+    }
+
+    /** Lets jobs mount named volumes. */
+    public void shareVolumesWith(VolumeGuests jobs) {
+        engine.connectors().guests = Optional.of(jobs);
+        jobs.findVolumesWith(engine::accessOfJob);
     }
 
     /** Who runs the jobs of releases. */

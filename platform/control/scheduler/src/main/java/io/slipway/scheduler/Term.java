@@ -11,9 +11,10 @@ import io.slipway.scheduler.analysis.ReleaseObserver;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.everynode.EveryNode;
+import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.inplace.ImagePulls;
 import io.slipway.scheduler.inplace.InPlaceChanges;
-import io.slipway.scheduler.inplace.VolumeHolds;
+import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.journal.Entry;
@@ -26,6 +27,8 @@ import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.MovedAgents;
 import io.slipway.scheduler.tasks.Reactivations;
 import io.slipway.scheduler.tasks.TaskKiller;
+import io.slipway.scheduler.volume.NodeChoice;
+import io.slipway.scheduler.volume.VolumeKeeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -55,6 +58,7 @@ final class Term {
     private final SchedulerCore core;
     private final SnapshotPublisher published;
     private final Throttle publishing;
+    private final Throttle volumes;
     private final HeldEvents events;
     private final InPlaceChanges inPlace;
     private final EveryNode everyNode;
@@ -82,7 +86,9 @@ final class Term {
         this.events = new HeldEvents(context.listeners(), publishing::soon);
         ImagePulls pulls =
                 new ImagePulls(loop, ids, core.images(), pull -> connectors.puller.pull(pull), this::pullFailed);
-        this.inPlace = new InPlaceChanges(core, gateway, roles, pulls);
+        DataGate gate = new DataGate(
+                core, gateway, new VolumeUsers(core, () -> connectors.guests), context.shell()::formatLevel);
+        this.inPlace = new InPlaceChanges(core, gateway, roles, pulls, gate);
         this.everyNode = new EveryNode(loop, core, gateway, roles);
         this.decisions = new Decisions(context.shell(), inPlace, everyNode);
         this.session = new MasterSession(context, loop, decisions, events, this::reconcileLoop, publishing);
@@ -94,6 +100,7 @@ final class Term {
         this.observer = new ReleaseObserver(
                 core, published.endpoints(), context.proxies(), () -> connectors.probes, () -> connectors.jobs);
         this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decisions.decideNow(decider, false));
+        this.volumes = new Throttle(loop, keeper(context.config())::run);
         Throttle releases = new Throttle(loop, this::advanceReleases);
         EventLoop.Timer unusedKills = loop.every(KILL_RETRY_INTERVAL, session::repeatKills);
         EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkAgents);
@@ -130,8 +137,30 @@ final class Term {
         return session;
     }
 
-    VolumeHolds holds() {
-        return inPlace.holds();
+    /** Any thread. */
+    DataGate data() {
+        return inPlace.data();
+    }
+
+    /** Looks for instances that can get to their data now. */
+    void checkVolumes() {
+        if (!held) {
+            volumes.soon();
+        }
+    }
+
+    private VolumeKeeper keeper(SchedulerConfig config) {
+        return new VolumeKeeper(
+                core,
+                inPlace.data(),
+                ids,
+                receiver -> gateway.fleet(fleet -> loop.execute(() -> receiver.accept(
+                        new NodeChoice(core, fleet, config.defaultAcceptedRoles(), config.placement())))),
+                decisions::make,
+                apps -> {
+                    apps.forEach(session.launchQueue()::reset);
+                    publishing.soon();
+                });
     }
 
     void stopDelayingKills() {
@@ -155,6 +184,9 @@ final class Term {
         if (held) {
             return DeploymentReconciler.Left.NOTHING;
         }
+        if (inPlace.data().users().includesAny(apps)) {
+            checkVolumes();
+        }
         return decisions.decideNow(
                 builder -> DeploymentReconciler.round(builder, apps, deployments, connectedAt, ids),
                 DeploymentReconciler.Left.NOTHING);
@@ -177,6 +209,7 @@ final class Term {
     }
 
     private void checkAgents() {
+        checkVolumes();
         if (!held) {
             everyNode.refresh(apps -> {
                 reconcileLoop.run(apps);

@@ -147,7 +147,7 @@ public final class ControlPlane {
             process.closers().onClose("leadership", base.leadership()::close);
             process.closers().add("network", shared.network());
         }
-        restoration = restored.map(pending -> new Restoration(base, shared, pending));
+        restoration = restored.map(pending -> new Restoration(base, shared, pending, AgentRoutes.when(agents)));
         local = writes.inFrontOf(
                 shared.enforcement().inFrontOf(new UnknownFieldWarnings(Components.PATHS, running.router())));
     }

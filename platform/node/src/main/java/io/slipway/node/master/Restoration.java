@@ -1,5 +1,6 @@
 package io.slipway.node.master;
 
+import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.http.HttpHandler;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
@@ -10,6 +11,7 @@ import io.slipway.membership.RetryResponses;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.overview.volumes.VolumeRecovery;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.instance.Instance;
@@ -46,13 +48,15 @@ final class Restoration {
     private final Foundation base;
     private final SharedComponents shared;
     private final PendingRestore pending;
+    private final VolumeRecovery volumes;
     private final EventLoop loop;
     private int arrived;
     private long lastArrivalNanos;
     private volatile boolean over;
 
     /** Before the log starts. */
-    Restoration(Foundation base, SharedComponents shared, PendingRestore pending) {
+    Restoration(Foundation base, SharedComponents shared, PendingRestore pending, AgentRoutes agents) {
+        this.volumes = new VolumeRecovery(shared.scheduler(), shared.master(), agents::find);
         this.base = base;
         this.shared = shared;
         this.pending = pending;
@@ -157,6 +161,9 @@ final class Restoration {
                 .toList();
         return shared.scheduler()
                 .adopt(survivors)
+                .thenCompose(apps -> volumes.run()
+                        .thenApply(found ->
+                                Stream.concat(apps.stream(), found.stream()).toList()))
                 .thenCombine(
                         shared.jobs().adopt(survivors),
                         (apps, jobs) -> Stream.of(apps, jobs, agents)

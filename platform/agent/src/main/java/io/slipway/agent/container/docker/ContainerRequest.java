@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ImageSpec;
+import io.slipway.agent.staging.SharedFolder;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
@@ -196,7 +197,9 @@ record ContainerRequest(
         bindOwn(host, spec.sandbox(), ImageSpec.SANDBOX);
         image.files().forEach((source, file) -> bindOwn(host, source, file.path()));
         // The sandbox has links to these.
-        spec.folders().forEach(folder -> bindOwn(host, folder, folder.toString()));
+        spec.folders().stream()
+                .filter(folder -> !(spec.onlyReads(folder) && SharedFolder.isShared(folder)))
+                .forEach(folder -> bindOwn(host, folder, folder.toString()));
         for (Mount mount : image.container().mounts()) {
             String path = mount.containerPath();
             String target = path.startsWith("/") ? path : ImageSpec.SANDBOX + "/" + path;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.Exec;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.staging.EngineStore;
 import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.mesosapi.ContainerId;
@@ -13,6 +14,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -113,6 +115,11 @@ final class EngineTools implements ForeignFiles, FileTools {
         }
     }
 
+    @Override
+    public Optional<EngineStore> store() {
+        return Optional.of(new LocalVolumes(engine, settings, wanted, this::nextId));
+    }
+
     private ContainerId nextId() {
         return new ContainerId("files-" + settings.agent() + "-" + numbers.incrementAndGet());
     }
@@ -151,7 +158,7 @@ final class EngineTools implements ForeignFiles, FileTools {
                 .put("Init", false);
         host.putArray("SecurityOpt").add("no-new-privileges").add("label=disable");
         MachinePrograms.addTo(host);
-        ContainerRequest.bind(host, folder.toRealPath(), folder.toString(), false);
+        ContainerRequest.bind(host, Files.exists(folder) ? folder.toRealPath() : folder, folder.toString(), false);
         PauseImage.provide(engine);
         JsonNode created = engine.send(
                 Engine.Call.post("/containers/create?name=" + Engine.encode(ContainerRequest.name(id)), request));

@@ -5,6 +5,7 @@ import io.slipway.agent.container.Owner;
 import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.ForeignFiles;
+import io.slipway.agent.staging.SharedFolder;
 import io.slipway.agent.staging.StagedVolume;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +25,9 @@ record FolderOwner(ForeignFiles files, Owner owner) {
     void giveAll(ContainerSpec spec) throws IOException {
         giveOrOpen(spec.sandbox(), () -> owner.give(spec.sandbox()));
         for (Path folder : spec.folders()) {
+            if (SharedFolder.isTaken(folder) || (SharedFolder.isShared(folder) && spec.onlyReads(folder))) {
+                continue;
+            }
             if (StagedVolume.isPersistent(folder)) {
                 giveVolume(folder, () -> owner.giveUnlessOwned(folder));
             } else {

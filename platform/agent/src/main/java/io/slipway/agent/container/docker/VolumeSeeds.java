@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.staging.ForeignFiles;
+import io.slipway.agent.staging.SharedFolder;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerInfo;
@@ -43,7 +44,7 @@ record VolumeSeeds(Engine engine, ForeignFiles files, String agent, ContainerSpe
         JsonNode unused = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
         for (Map.Entry<Path, String> volume : empty.entrySet()) {
             try (StagedVolume staged = new StagedVolume(files, volume.getKey())) {
-                if (copy(name, volume.getValue(), staged) || severalUsers) {
+                if (copy(name, volume.getValue(), staged) || severalUsers || SharedFolder.isShared(volume.getKey())) {
                     staged.fill();
                 }
             }

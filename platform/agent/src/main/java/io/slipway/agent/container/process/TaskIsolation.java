@@ -3,6 +3,7 @@ package io.slipway.agent.container.process;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.staging.SharedFolder;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
@@ -131,6 +132,9 @@ public final class TaskIsolation {
         }
         account.owner().give(spec.sandbox());
         for (Path folder : spec.folders()) {
+            if (SharedFolder.isTaken(folder)) {
+                continue;
+            }
             if (confinement == null) {
                 account.owner().giveUnlessOwned(folder);
             } else {

@@ -61,6 +61,9 @@ record FromApp(AppDefinition app, Layout layout) {
         if (volume instanceof Volume.Host host) {
             return new MountTemplate(path, host.readOnly(), new MountTemplate.Host(host.hostPath(), at + "/hostPath"));
         }
+        if (volume instanceof Volume.Named named) {
+            return new MountTemplate(path, named.readOnly(), new MountTemplate.Named(named.volume(), at + "/named"));
+        }
         if (volume instanceof Volume.External external) {
             return new MountTemplate(path, external.readOnly(), external(external, at + "/external"));
         }

@@ -81,6 +81,10 @@ record FromPod(PodDefinition pod) {
         if (volume instanceof PodVolume.Secret secret) {
             return new MountTemplate(mount.path(), true, new MountTemplate.Secret(secret.secret()));
         }
+        if (volume instanceof PodVolume.Named named) {
+            return new MountTemplate(
+                    mount.path(), mount.readOnly(), new MountTemplate.Named(named.volume(), at + "/named"));
+        }
         MountTemplate.Source source = volume instanceof PodVolume.Host host
                 ? new MountTemplate.Host(host.path(), at + "/host")
                 : new MountTemplate.Shared(volume.name(), volume instanceof PodVolume.Persistent);

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi.template;
 
+import io.slipway.marathonapi.NamedVolume;
 import java.util.Map;
 
 /**
@@ -22,6 +23,9 @@ public record MountTemplate(String path, boolean readOnly, Source source) {
 
     /** The persistent volume of a single task, which its path identifies. */
     public record Persistent() implements Source {}
+
+    /** A volume that has a name in a group. */
+    public record Named(NamedVolume volume, String field) implements Source {}
 
     /** A folder that the tasks of a group share. */
     public record Shared(String name, boolean persistent) implements Source {}

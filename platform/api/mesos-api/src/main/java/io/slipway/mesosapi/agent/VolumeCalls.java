@@ -1,6 +1,7 @@
 package io.slipway.mesosapi.agent;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The bodies of the requests below an agent's {@code /volumes}, by which the leader lists and copies volumes. */
@@ -15,14 +16,26 @@ public final class VolumeCalls {
      *
      * @param prefix of the ids to list
      * @param known ids that the caller expects; a long one cannot be read from the name of its folder
+     * @param engines for those whose data is in a volume of the engine, its name
      */
-    public record Search(String framework, String prefix, List<String> known, boolean measure) {}
+    public record Search(
+            String framework,
+            String prefix,
+            List<String> known,
+            boolean measure,
+            @Nullable Map<String, String> engines) {}
 
     /** The response to {@link Search}. */
     public record Listing(List<Stored> volumes) {}
 
     /** @param usedBytes null if it has not been measured yet */
-    public record Stored(String id, String folder, @Nullable Long usedBytes, long freeBytes) {}
+    public record Stored(
+            String id,
+            String folder,
+            @Nullable Long usedBytes,
+            long freeBytes,
+            @Nullable String disk,
+            @Nullable String engine) {}
 
     /**
      * {@code /volumes/read}: a session whose output is a tar.gz. Its exit code is 1 if files changed meanwhile.
@@ -46,6 +59,21 @@ public final class VolumeCalls {
 
     /** The response to {@link Read} and {@link Write}. */
     public record Session(String id) {}
+
+    /** {@code /volumes/engine}, whose response is {@link EngineListing}; and {@code /volumes/export}, as {@link Read}. */
+    public record EngineName(String name) {}
+
+    /** The volume with that name, if the engine has a local one. */
+    public record EngineListing(List<EngineVolume> volumes) {}
+
+    /**
+     * A local volume of an engine.
+     *
+     * @param folder on the engine's machine
+     * @param containers the names of the running containers that mount it
+     * @param ofCompose whether {@code docker compose} has started one of these
+     */
+    public record EngineVolume(String name, String folder, List<String> containers, boolean ofCompose) {}
 
     /** {@code /volumes/delete}. */
     public record Delete(String framework, String id) {}

@@ -2,6 +2,7 @@ package io.slipway.mesosapi.json;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
@@ -102,6 +103,8 @@ final class ContainerJson {
                         .put("persistence_id", shared.volume())
                         .put("disk", shared.disk());
             }
+        } else if (mount.source() instanceof Source.Named kept) {
+            source.put("type", "NAMED").set("named", JsonCodec.PLAIN.tree(kept));
         } else if (mount.source() instanceof Source.EngineVolume named) {
             ObjectNode engine = source.put("type", "DOCKER_VOLUME").putObject("docker_volume");
             engine.put("driver", named.driver()).put("name", named.name());
@@ -214,6 +217,8 @@ final class ContainerJson {
                     throw folder.wrong("type must be PARENT: a task always has its own sandbox");
                 }
                 return new Source.GroupFolder(folder.get("path").text());
+            case "NAMED":
+                return named(source.get("named"));
             case "DOCKER_VOLUME":
                 JsonPart volume = source.get("docker_volume");
                 Map<String, String> options = new LinkedHashMap<>();
@@ -227,5 +232,16 @@ final class ContainerJson {
             default:
                 throw source.wrong("type '" + type + "' is not one of HOST_PATH, SANDBOX_PATH, DOCKER_VOLUME, SECRET");
         }
+    }
+
+    private static Source named(JsonPart volume) {
+        return new Source.Named(
+                volume.get("name").text(),
+                volume.get("owner").text(),
+                volume.get("id").text(),
+                volume.get("sizeMb").whole(),
+                volume.maybe("disk", JsonPart::text),
+                volume.maybe("engine", JsonPart::text),
+                volume.get("exclusive").bool());
     }
 }

@@ -47,6 +47,7 @@ public final class AppRemove extends ChangeCommand {
                 noun().equals("pod") ? Optional.of(Deployed.get(client(), noun(), id)) : Deployed.find(client(), id);
         String known = found.map(Deployed::id).orElse(Apps.absolute(id));
         if (wipe) {
+            guard().wiping(known, List.of(known));
             consent.requireToDelete(context(), known + " with its data");
         }
         report(

@@ -1,6 +1,7 @@
 package io.slipway.cli.connection;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.SlipwayClient;
 import java.io.IOException;
@@ -147,5 +148,10 @@ public abstract class ApiCommand implements Callable<Integer> {
         }
         throw CommandException.usage("the address '" + text + "' is not the URL of a cluster; expected a URL such as "
                 + Context.DEFAULT_URL);
+    }
+
+    /** For a command that deletes data. */
+    protected DataGuard guard() {
+        return new DataGuard(client(), context().clock().now(), terminal()::note);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.cli.definition;
 
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.catalogue.Field;
@@ -24,14 +25,24 @@ record ShortForm(Draft draft, Member member) {
 
     /** The fields that stand for one label each. */
     private static final Map<String, String> LABELS = new TreeMap<>(Map.of(
-            "drainDelay", DrainLabels.DELAY,
-            "drainTimeout", DrainLabels.TIMEOUT,
-            "responseTime", DrainLabels.RESPONSE,
-            "deploymentTimeout", AppDefinition.DEPLOYMENT_TIMEOUT_LABEL,
-            "shortNames", ShortNames.LABEL,
-            "uniqueHosts", ServiceLabels.UNIQUE_HOSTS,
-            "jdk", AppDefinition.JDK_LABEL,
-            "plans", ServiceLabels.PLANS));
+            "drainDelay",
+            DrainLabels.DELAY,
+            "drainTimeout",
+            DrainLabels.TIMEOUT,
+            "responseTime",
+            DrainLabels.RESPONSE,
+            "deploymentTimeout",
+            AppDefinition.DEPLOYMENT_TIMEOUT_LABEL,
+            "shortNames",
+            ShortNames.LABEL,
+            "movable",
+            DataUse.MOVABLE_LABEL,
+            "uniqueHosts",
+            ServiceLabels.UNIQUE_HOSTS,
+            "jdk",
+            AppDefinition.JDK_LABEL,
+            "plans",
+            ServiceLabels.PLANS));
 
     /** The fields of {@code health}, with their names in a health check. */
     private static final Map<String, String> TIMES = new TreeMap<>(Map.of(

@@ -56,14 +56,20 @@ final class GroupRemove extends ChangeCommand {
         Belongings belongings = new Belongings(client(), group);
         List<String> all = Stream.concat(members.stream(), belongings.removable(secrets).stream())
                 .toList();
-        if (!all.isEmpty()) {
+        boolean whole = wipe && guard().wiping(group.id(), members).isEmpty();
+        if (!all.isEmpty() || (wipe && !consent.isUnattended(context()))) {
             consent.require(
                     context(),
-                    () -> "Delete " + String.join(", ", all) + (wipe ? " with their data?" : "?"),
+                    () -> "Delete " + String.join(", ", all.isEmpty() ? List.of(group.id()) : all)
+                            + (wipe ? " with their data?" : "?"),
                     "nothing was deleted");
         }
         Change change = client().groups().remove(group.id(), force, wipe);
         belongings.remove(secrets, terminal()::note);
-        report(change, members, "Deleted group " + group.id() + (wipe ? " and its data" : ""));
+        report(
+                change,
+                members,
+                "Deleted group " + group.id()
+                        + (wipe ? " and its data" + (whole ? "" : ", except for what stays") : ""));
     }
 }

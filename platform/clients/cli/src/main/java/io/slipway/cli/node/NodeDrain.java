@@ -86,6 +86,15 @@ final class NodeDrain extends ApiCommand {
         }
         Duration wait = waitFor == null ? null : waitFor.isEmpty() ? timeout : limit(waitFor);
         Node node = NodeLookup.get(client(), name);
+        if (gone) {
+            guard().losingNode(node.id());
+        } else {
+            guard().list(
+                            "The users of this data stop, and wait for the node; 'slipway volume move' moves a volume:",
+                            guard().onNode(node.id()).stream()
+                                    .filter(one -> one.state().equals("in-use"))
+                                    .toList());
+        }
         client().nodes()
                 .drain(
                         node.id(),

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
             "Its tasks are replaced at once. If the node comes back, it stops its old tasks. Its"
                     + " certificate is revoked: to join again, it needs a new join token for its hostname. In a"
                     + " cluster without TLS it rejoins by itself, as a new node. Persistent data stays on its disk"
-                    + " but is not used again: instances that had persistent data start on other nodes with empty"
-                    + " volumes."
+                    + " and counts as lost: its users wait until you restore or remove each volume. Only nodes of"
+                    + " replicated services start again by themselves, with empty volumes."
         },
         footer = {
             "%nExamples:",
@@ -54,6 +54,7 @@ final class NodeRemove extends ApiCommand {
     protected void run() {
         Optional<Node> node = node();
         String id = node.map(Node::id).orElse(name);
+        guard().losingNode(id);
         consent.requireToDelete(context(), "node " + name + " with its volumes");
         node.filter(this::isAlone).ifPresent(one -> client().nodes().revoke(one.hostname()));
         try {

@@ -1,8 +1,11 @@
 package io.slipway.cli.packages;
 
+import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.App;
+import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -50,6 +53,7 @@ final class PackageUninstall extends ApiCommand {
     @Override
     protected void run() {
         if (wipe) {
+            listData();
             consent.requireToDelete(
                     context(), (!appId.isEmpty() ? appId : all ? "every " + name : name) + " with its data");
         }
@@ -71,6 +75,19 @@ final class PackageUninstall extends ApiCommand {
                             + result.get("appId").text("") + ")"
                             + (wipe ? " with its data." : "; persistent data is kept."));
             result.get("postUninstallNotes").text().ifPresent(terminal()::line);
+        }
+    }
+
+    private void listData() {
+        for (InstalledPackage one : client().packages().list()) {
+            if (one.name().equals(name) && (appId.isEmpty() || one.appId().equals(Apps.absolute(appId)))) {
+                guard().wiping(
+                                one.appId(),
+                                client().apps().list().stream()
+                                        .map(App::id)
+                                        .filter(id -> (id + "/").startsWith(one.appId() + "/"))
+                                        .toList());
+            }
         }
     }
 }

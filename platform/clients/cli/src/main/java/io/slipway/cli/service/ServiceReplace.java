@@ -1,5 +1,6 @@
 package io.slipway.cli.service;
 
+import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.StatefulService;
@@ -33,6 +34,11 @@ final class ServiceReplace extends NodeCall {
 
     @Override
     void run(StatefulService service) {
+        guard().deleting(guard().volumes(Apps.absolute(name())).stream()
+                .filter(one -> one.instance()
+                        .filter(index -> pod.matches("(.*-)?" + index))
+                        .isPresent())
+                .toList());
         consent.require(
                 context(),
                 () -> "Delete all data of " + pod + "? Only copies on other nodes remain.",

@@ -172,6 +172,7 @@ final class TopicChanges {
         @Override
         void check(StatefulService service, String topic) {
             Json found = find(service, topic);
+            guard().deletingFrom("/" + name().replaceFirst("^/", ""));
             consent.require(
                     context(),
                     () -> "Delete the topic " + topic + " with " + TopicList.size(found) + "?",

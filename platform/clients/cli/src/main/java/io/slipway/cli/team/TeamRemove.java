@@ -37,6 +37,9 @@ final class TeamRemove extends ApiCommand {
     @Override
     protected void run() {
         if (wipe) {
+            guard().deleting(guard().volumes("/" + name).stream()
+                    .filter(one -> one.isRecorded() && !one.kind().equals("engine"))
+                    .toList());
             consent.require(
                     context(),
                     () -> "Delete the team " + name + " with its secrets and the data in its volumes?",

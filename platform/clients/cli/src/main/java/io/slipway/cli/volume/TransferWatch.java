@@ -6,12 +6,17 @@ import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.TaskCommand;
 import io.slipway.client.Volumes;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 
 /** Follows a transfer, and cancels it when the command fails or is interrupted. */
 final class TransferWatch implements AutoCloseable {
     /** A large volume takes hours; the leader ends a transfer whose nodes or client have gone. */
     private static final Duration LIMIT = Duration.ofDays(7);
+
+    private static final int PIECE_BYTES = 1 << 20;
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Context context;
     private final Volumes.Transfer transfer;
@@ -28,6 +33,24 @@ final class TransferWatch implements AutoCloseable {
     TaskCommand archive() {
         await("open");
         return transfer.archive();
+    }
+
+    /** Sends the archive. */
+    void upload(InputStream in) throws IOException {
+        TaskCommand archive = archive();
+        try {
+            byte[] piece;
+            do {
+                piece = in.readNBytes(PIECE_BYTES);
+                while (!archive.offer(piece)) {
+                    context.pause().pause(PAUSE);
+                }
+            } while (piece.length > 0);
+        } catch (ClientException e) {
+            if (e.status() != 404 && e.status() != 409) { // else the transfer has ended, and its status says why
+                throw e;
+            }
+        }
     }
 
     /** Waits for the end, and prints its warning if it has one. */
@@ -47,7 +70,8 @@ final class TransferWatch implements AutoCloseable {
         Volumes.Progress now = transfer.progress();
         if (now.state().equals("failed")) {
             ended = true;
-            throw new CommandException("the " + now.kind() + " has failed: " + now.message() + ".");
+            throw new CommandException(
+                    "the " + now.kind().replace("create", "creation") + " has failed: " + now.message() + ".");
         }
         return now.state().equals(wanted)
                 ? Poller.Status.done(now.message())

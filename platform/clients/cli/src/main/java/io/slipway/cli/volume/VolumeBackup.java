@@ -60,7 +60,11 @@ final class VolumeBackup extends ApiCommand {
         if (!live && !volume.task().isEmpty()) {
             consent.require(
                     context(),
-                    () -> "Stop an instance of " + volume.app() + " while its volume is copied?",
+                    () -> "Stop "
+                            + (volume.names().isEmpty() && volume.instance().isPresent()
+                                    ? "an instance of " + volume.app()
+                                    : String.join(", ", volume.users()))
+                            + " while its volume is copied?",
                     "a backup stops the instance unless it is --live. Nothing was done");
         }
         try {

@@ -10,6 +10,8 @@ import picocli.CommandLine.Command;
         subcommands = {
             VolumeList.class,
             VolumeShow.class,
+            VolumeCreate.class,
+            VolumeRename.class,
             VolumeBackup.class,
             VolumeRestore.class,
             VolumeMove.class,

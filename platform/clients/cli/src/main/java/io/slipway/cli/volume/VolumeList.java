@@ -1,14 +1,16 @@
 package io.slipway.cli.volume;
 
 import io.slipway.cli.app.Apps;
+import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -56,6 +58,15 @@ final class VolumeList extends ApiCommand {
                     one.sizeMb().map(mb -> bytes(mb << 20)).orElse("-"),
                     one.state(),
                     one.id());
+            if (!one.names().isEmpty() || one.engine().isPresent()) {
+                table.detail(Stream.of(
+                                one.names().stream().limit(1).map(name -> "named " + name),
+                                one.engine().stream().map(name -> "the engine's volume " + name),
+                                one.users().stream().reduce((some, next) -> some + ", " + next).stream()
+                                        .map(users -> "mounted by " + users))
+                        .flatMap(some -> some)
+                        .collect(Collectors.joining("; ")));
+            }
             if (!one.note().isEmpty()) {
                 table.detail(one.note());
             }
@@ -67,6 +78,6 @@ final class VolumeList extends ApiCommand {
     }
 
     static String bytes(long bytes) {
-        return bytes < 1 << 20 ? (bytes + 1023) / 1024 + " KiB" : Format.mebibytes(bytes / (double) (1 << 20));
+        return DataGuard.bytes(bytes);
     }
 }

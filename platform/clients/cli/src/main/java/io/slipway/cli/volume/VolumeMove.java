@@ -3,10 +3,13 @@ package io.slipway.cli.volume;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +20,8 @@ import picocli.CommandLine.Option;
         name = "move",
         description = {
             "Moves an instance with all its volumes to another node.",
-            "It is stopped while they are copied. If that fails, it starts again where it was."
+            "It is stopped while they are copied. If that fails, it starts again where it was.",
+            "All who share one of these volumes move with it, with their own volumes."
         },
         footer = {
             "%nExamples:",
@@ -47,22 +51,39 @@ final class VolumeMove extends ApiCommand {
         if (!volume.task().isEmpty()) {
             consent.require(
                     context(),
-                    () -> "Stop the instance of " + volume.app() + " on " + volume.host() + ", and move it?",
+                    () -> !volume.names().isEmpty()
+                            ? "Stop " + String.join(", ", volume.users())
+                                    + " and all who share volumes with them, and move them?"
+                            : "Stop the instance of " + volume.app() + " on " + volume.host() + ", and move it?",
                     "nothing was moved");
         }
+        Set<String> before = client().volumes().list(Volumes.groupOf(volume.app()), false).volumes().stream()
+                .map(Volume::id)
+                .collect(Collectors.toSet());
         try (TransferWatch watch =
                 new TransferWatch(context(), client().volumes().move(volume, Optional.ofNullable(to)))) {
             watch.finish();
         }
-        List<Volume> moved = client().volumes().list(volume.app(), false).volumes().stream()
-                .filter(one -> one.app().equals(volume.app()) && one.instance().equals(volume.instance()))
+        List<Volume> fresh = client().volumes().list(Volumes.groupOf(volume.app()), false).volumes().stream()
+                .filter(one -> one.isRecorded() && !before.contains(one.id()))
                 .toList();
+        Set<String> suffixes = fresh.stream()
+                .filter(one -> one.app().equals(volume.app()) && one.instance().equals(volume.instance()))
+                .map(VolumeMove::suffix)
+                .collect(Collectors.toSet());
+        List<Volume> moved =
+                fresh.stream().filter(one -> suffixes.contains(suffix(one))).toList();
         if (json()) {
             terminal().json(Json.array(moved.stream().map(Volume::json).toList()));
         } else {
             moved.forEach(one -> terminal()
-                    .line("Moved " + one.path() + " of " + one.app() + " to " + one.host() + "; its id is now "
-                            + one.id() + "."));
+                    .line("Moved " + (one.instance().isPresent() ? one.path() + " of " + one.app() : one.title())
+                            + " to " + one.host() + "; its id is now " + one.id() + "."));
         }
+    }
+
+    /** The volumes of one move get the same. */
+    private static String suffix(Volume volume) {
+        return volume.id().substring(volume.id().lastIndexOf('-') + 1);
     }
 }

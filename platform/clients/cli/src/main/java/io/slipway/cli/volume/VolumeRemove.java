@@ -6,13 +6,17 @@ import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Deletes a volume. */
 @Command(
         name = "remove",
-        description = "Deletes a volume that is not in use, with its data and what restores have kept of it.",
+        description = {
+            "Deletes a volume that is not in use, with its data and what restores have kept of it.",
+            "It also gives up a lost or missing volume, or a node's host path. Their users then start without the data."
+        },
         footer = {
             "%nExamples:",
             "  slipway volume remove /shop/old-db",
@@ -31,19 +35,29 @@ final class VolumeRemove extends ApiCommand {
 
     @Override
     protected void run() {
-        Volume volume = choice.one(client());
-        if (volume.state().equals("in-use")) {
-            throw new CommandException(volume.id() + " is in use; scale " + volume.app() + " down or remove it first.");
+        Volume volume = choice.measured(client());
+        if (volume.state().equals("in-use") && !volume.folder().isEmpty()) {
+            throw new CommandException(volume.id() + " is in use; scale "
+                    + (volume.users().isEmpty() ? volume.app() : String.join(", ", volume.users()))
+                    + " down or remove it first.");
         }
-        consent.require(
-                context(),
-                () -> "Delete " + volume.id() + " on " + volume.host() + " with all its data?",
-                "nothing was deleted");
+        guard().deleting(List.of(volume));
+        consent.require(context(), () -> question(volume), "nothing was deleted");
         client().volumes().remove(volume);
         if (json()) {
             terminal().json(Json.object().with("volume", volume.id()).with("removed", true));
         } else {
             terminal().line("Removed " + volume.id() + ".");
         }
+    }
+
+    private static String question(Volume volume) {
+        if (volume.kind().equals("host")) {
+            return "Let " + volume.app() + " start without " + volume.path() + " of " + volume.host()
+                    + "? The files stay.";
+        }
+        return volume.state().matches("lost|in-use")
+                ? "Give up " + volume.title() + ", and start its users with an empty volume?"
+                : "Delete " + volume.id() + " on " + volume.host() + " with all its data?";
     }
 }

@@ -4,15 +4,12 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.ClientException;
-import io.slipway.client.TaskCommand;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Replaces the content of a volume by that of a tar.gz.",
-            "Its instance restarts once the archive is unpacked. The content before is kept as an orphan."
+            "Its instance restarts once the archive is unpacked. The content before is kept as an orphan.",
+            "A volume that was lost with its node is restored on another one."
         },
         footer = {
             "%nExamples:",
@@ -35,8 +33,6 @@ import picocli.CommandLine.Parameters;
             "  slipway volume restore /shop/db --from ORPHAN    takes a restore back"
         })
 final class VolumeRestore extends ApiCommand {
-    private static final int PIECE_BYTES = 1 << 20;
-    private static final Duration PAUSE = Duration.ofMillis(20);
 
     @Mixin
     private final VolumeChoice choice = new VolumeChoice();
@@ -78,7 +74,7 @@ final class VolumeRestore extends ApiCommand {
                     context(),
                     client().volumes().restore(volume, Optional.ofNullable(from).map(before::get)))) {
                 if (file != null) {
-                    upload(in, watch.archive());
+                    watch.upload(in);
                 }
                 watch.finish();
             }
@@ -88,31 +84,15 @@ final class VolumeRestore extends ApiCommand {
         report(
                 volume,
                 ofApp(volume).values().stream()
-                        .filter(one -> one.instance().isEmpty())
+                        .filter(one -> !one.isRecorded())
                         .map(Volume::id)
-                        .filter(id -> !before.containsKey(id))
+                        .filter(id -> !before.containsKey(id) || id.equals(volume.id()))
                         .findFirst());
     }
 
     private Map<String, Volume> ofApp(Volume volume) {
         return client().volumes().list(volume.app(), false).volumes().stream()
                 .collect(Collectors.toMap(Volume::id, one -> one, (one, other) -> one));
-    }
-
-    private void upload(InputStream in, TaskCommand archive) throws IOException {
-        try {
-            byte[] piece;
-            do {
-                piece = in.readNBytes(PIECE_BYTES);
-                while (!archive.offer(piece)) {
-                    context().pause().pause(PAUSE);
-                }
-            } while (piece.length > 0);
-        } catch (ClientException e) {
-            if (e.status() != 404 && e.status() != 409) { // else the transfer has ended, and its status says why
-                throw e;
-            }
-        }
     }
 
     private void report(Volume volume, Optional<String> kept) {

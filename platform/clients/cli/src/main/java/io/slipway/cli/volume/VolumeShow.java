@@ -31,7 +31,12 @@ final class VolumeShow extends ApiCommand {
                 "App",
                 volume.app()
                         + volume.instance().map(index -> ", instance " + index).orElse(""));
-        line("Path", volume.path());
+        line("Name", String.join(", earlier ", volume.names()));
+        line(
+                "Users",
+                volume.names().isEmpty() && volume.instance().isPresent() ? "" : String.join(", ", volume.users()));
+        line("Path", volume.kind().equals("named") ? "" : volume.path());
+        line("Engine", volume.engine().orElse(""));
         line("State", volume.state() + (volume.note().isEmpty() ? "" : ": " + volume.note()));
         line("Task", volume.task());
         line("Node", volume.host() + " (" + volume.agentId() + ")");

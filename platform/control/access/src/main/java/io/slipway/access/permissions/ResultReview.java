@@ -2,7 +2,9 @@ package io.slipway.access.permissions;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import java.util.List;
@@ -124,7 +126,21 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
                 notAllowed.add(one.id());
             } else if (is != null) {
                 secrets(was, is);
+                volumes(was, is);
                 role(was, is);
+            }
+        }
+
+        /** A named volume belongs to its group. */
+        private void volumes(@Nullable RunSpec was, RunSpec is) {
+            for (String name : DataUse.of(is).named().keySet()) {
+                PathId group = NamedVolume.groupOf(name);
+                if (!who.mayChange(group) && (was == null || !was.hasSameConfigAs(is))) {
+                    throw new ApiError(
+                            FORBIDDEN,
+                            who.name() + " may not mount the volume " + name + " in " + is.id()
+                                    + ": this needs the role developer for " + group + ", operator or admin");
+                }
             }
         }
 

@@ -5,11 +5,13 @@ import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.placement.DataAccess;
 import io.slipway.placement.Demands;
 import io.slipway.placement.Requirements;
 import io.slipway.resources.Resources;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -29,10 +32,16 @@ import java.util.stream.Collectors;
 public final class JobPriorities implements PriorityReporter.Source {
     private final Supplier<JobsState> state;
     private final Supplier<Optional<Group>> groups;
+    private final Function<RunSpec, DataAccess> volumes;
     private final Clock clock;
 
     /** @param groups empty while they are not known */
-    public JobPriorities(Supplier<JobsState> state, Supplier<Optional<Group>> groups, Clock clock) {
+    public JobPriorities(
+            Supplier<JobsState> state,
+            Supplier<Optional<Group>> groups,
+            Function<RunSpec, DataAccess> volumes,
+            Clock clock) {
+        this.volumes = volumes;
         this.state = state;
         this.groups = groups;
         this.clock = clock;
@@ -66,9 +75,14 @@ public final class JobPriorities implements PriorityReporter.Source {
         return new Call.Waiting(demands, otherRoles);
     }
 
-    private static Optional<Demand> demand(Job job, int count, Group tree, Supplier<Optional<Fleet>> fleet) {
+    private Optional<Demand> demand(Job job, int count, Group tree, Supplier<Optional<Fleet>> fleet) {
         try {
-            Requirements wanted = Requirements.of(Launches.app(job, tree), Set.of(Resources.UNRESERVED));
+            RunSpec app = Launches.app(job, tree);
+            DataAccess data = volumes.apply(app);
+            if (!data.isOpen()) {
+                return Optional.empty();
+            }
+            Requirements wanted = data.restrict(Requirements.of(app, Set.of(Resources.UNRESERVED)));
             return new Demands(wanted, job.run().scheduling().priority().orElseThrow(), List.of())
                     .of(count, null, fleet);
         } catch (ValidationFailure e) {

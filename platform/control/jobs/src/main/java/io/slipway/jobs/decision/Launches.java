@@ -10,6 +10,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Scheduling;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
@@ -22,6 +23,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.DataAccess;
 import io.slipway.placement.Match;
 import io.slipway.placement.Node;
 import io.slipway.placement.OfferCapacity;
@@ -46,6 +48,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** Launches runs on offers. */
@@ -99,9 +102,18 @@ public final class Launches {
      * @return why the runs of a job do not fit, by job
      */
     public static Map<String, Misfit> launch(
-            Changes changes, List<Offer> offers, TaskMaker tasks, Group groups, int portSeed) {
+            Changes changes,
+            List<Offer> offers,
+            TaskMaker tasks,
+            Group groups,
+            Function<RunSpec, DataAccess> volumes,
+            int portSeed) {
         Map<String, AppDefinition> apps = apps(changes, groups);
-        apps.values().removeIf(app -> !offers.get(0).isFor(app.id()));
+        Map<PathId, DataAccess> data = new HashMap<>();
+        Function<RunSpec, DataAccess> access = app -> data.computeIfAbsent(app.id(), id -> volumes.apply(app));
+        apps.values()
+                .removeIf(app ->
+                        !offers.get(0).isFor(app.id()) || !access.apply(app).isOpen());
         ToIntFunction<Scheduling> ranking =
                 Scheduling.ranking(apps.values().stream().map(AppDefinition::scheduling));
         List<Run> ready = ready(changes.state(), changes.now()).stream()
@@ -112,7 +124,8 @@ public final class Launches {
         List<PendingInstance> pending = new ArrayList<>();
         for (Run run : ready) {
             AppDefinition app = Objects.requireNonNull(apps.get(run.job()));
-            pending.add(new PendingInstance(Requirements.of(app, Set.of(Resources.UNRESERVED)), 0, null));
+            pending.add(new PendingInstance(
+                    access.apply(app).restrict(Requirements.of(app, Set.of(Resources.UNRESERVED))), 0, null));
         }
         List<OfferCapacity> free = offers.stream()
                 .map(offer -> new OfferCapacity(
@@ -127,12 +140,9 @@ public final class Launches {
             Run run = ready.get(assignment.instance());
             Offer offer = offers.get(assignment.offer());
             AppDefinition app = JobApp.with(Objects.requireNonNull(apps.get(run.job())), variables(run));
+            TaskInfo task = tasks.task(TaskTemplate.ofJob(app), TaskIds.next(run), offer, assignment.fit());
             launched.computeIfAbsent(assignment.offer(), i -> new ArrayList<>())
-                    .add(launch(
-                            changes,
-                            run,
-                            tasks.task(TaskTemplate.ofJob(app), TaskIds.next(run), offer, assignment.fit()),
-                            offer));
+                    .add(launch(changes, run, access.apply(app).mount(task, app, 0), offer));
         }
         answer(changes, offers, launched);
         Map<String, Misfit> reasons = new HashMap<>();
@@ -169,7 +179,7 @@ public final class Launches {
     }
 
     /** @throws ValidationFailure if the job breaks a rule of this version */
-    static AppDefinition app(Job job, Group groups) {
+    public static AppDefinition app(Job job, Group groups) {
         return JobApp.of(job).with().role(role(job, groups)).build();
     }
 

@@ -144,10 +144,10 @@ final class RunReader {
                 if (!CommandSecrets.isFile(hasImage() ? path.replaceFirst("^/", "") : path)) {
                     fields.wrong(at + "/containerPath", "expected a path in the sandbox, such as keys/token");
                 }
-            } else if (!hasImage()) {
+            } else if (!hasImage() && !volume.hasNonNull("named")) {
                 fields.wrong(at, "tasks without an image see the files of their agent; use the path in the command");
-            } else if (!volume.hasNonNull("hostPath")) {
-                fields.wrong(at, "expected a hostPath or a secret: jobs have no other volumes");
+            } else if (!volume.hasNonNull("hostPath") && !volume.hasNonNull("named")) {
+                fields.wrong(at, "expected a hostPath or a secret, or a named volume: jobs have no other volumes");
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.slipway.jobs.definition;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.Scheduling;
 import io.slipway.marathonapi.TaskAdditions;
 import io.slipway.runtime.format.Since;
@@ -21,7 +22,10 @@ public record RunTemplate(
         ObjectNode json,
         Scheduling scheduling,
         TaskAdditions added,
-        @Since(level = 2, feature = "a time limit of a job") int timeoutSeconds) {
+        @Since(level = 2, feature = "a time limit of a job") int timeoutSeconds,
+
+        @Since(level = NamedVolume.LEVEL, feature = "a named volume")
+        boolean hasNamedVolumes) {
     /** Copies the tree. */
     public RunTemplate {
         json = json.deepCopy();
@@ -33,7 +37,8 @@ public record RunTemplate(
                 json,
                 Scheduling.in(json),
                 TaskAdditions.in(json),
-                json.path("timeoutSeconds").asInt());
+                json.path("timeoutSeconds").asInt(),
+                json.path("volumes").valueStream().anyMatch(volume -> volume.hasNonNull("named")));
     }
 
     /** A copy of the tree. */

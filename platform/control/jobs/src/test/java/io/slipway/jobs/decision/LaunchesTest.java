@@ -23,6 +23,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.DataAccess;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.id.Ids;
@@ -91,6 +92,7 @@ class LaunchesTest {
                 List.of(offer("1", "cpus:4;mem:512"), offer("2", "cpus:0.1;mem:512")),
                 TASKS,
                 Group.empty(PathId.ROOT, NOON),
+                any -> DataAccess.FREE,
                 0);
 
         assertThat(job(changes, "good").runs().values())
@@ -122,6 +124,7 @@ class LaunchesTest {
                 List.of(offer("1", "cpus:8;mem:512"), offer("2", "cpus:1;mem:512")),
                 TASKS,
                 Group.empty(PathId.ROOT, NOON),
+                any -> DataAccess.FREE,
                 0);
 
         assertThat(job(changes, "j").runs().get("r1").task().map(Attempt::host)).contains("node-2");

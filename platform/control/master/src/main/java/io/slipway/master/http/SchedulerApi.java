@@ -62,6 +62,9 @@ final class SchedulerApi {
         JsonNode body = Format.body(request, MessageType.SCHEDULER_CALL);
         try {
             String type = MesosJson.type(body);
+            if (body.findValues("source").stream().anyMatch(source -> source.has("named"))) {
+                throw invalid("Only apps, pods and jobs can mount named volumes");
+            }
             if (type.equals("SUBSCRIBE")) {
                 return subscribe(request, body);
             }

@@ -25,6 +25,7 @@ final class Transfer {
     private final Clock clock;
     private final AtomicLong bytes = new AtomicLong();
     private final CompletableFuture<Integer> clientDone = new CompletableFuture<>();
+    private volatile Set<PathId> others = Set.of();
     private volatile Stage stage = new Stage("running", "starting");
     private volatile AgentVolumes.@Nullable Session session;
     private volatile long usedNanos;
@@ -33,11 +34,14 @@ final class Transfer {
     /**
      * What the client asks for.
      *
-     * @param kind {@code backup}, {@code restore} or {@code move}
+     * @param kind {@code backup}, {@code restore}, {@code move} or {@code create}
+     * @param volume its id; to create one, its full name
+     * @param engine to create one: the volume of an engine whose data it gets
+     * @param archive to create one: whether the client sends its content
      * @param agentId of the volume, if several have its id
      * @param live for a backup: the instance keeps running
      * @param from for a restore: another volume of the app, in place of an upload
-     * @param to for a move: the id or host of a node; null for any
+     * @param to for a move, a new volume or a lost one: the id or host of a node; null for any
      */
     record Order(
             String kind,
@@ -45,7 +49,9 @@ final class Transfer {
             @Nullable String agentId,
             @Nullable Boolean live,
             @Nullable String from,
-            @Nullable String to) {}
+            @Nullable String to,
+            @Nullable String engine,
+            @Nullable Boolean archive) {}
 
     /**
      * @param state {@code running}, {@code open} while the client has to send or read, {@code done} or {@code
@@ -64,6 +70,15 @@ final class Transfer {
 
     PathId app() {
         return app;
+    }
+
+    /** From now on it also copies volumes of these apps and groups. */
+    void include(Set<PathId> owners) {
+        others = owners;
+    }
+
+    boolean concerns(PathId owner) {
+        return app.equals(owner) || others.contains(owner);
     }
 
     Order order() {
@@ -150,14 +165,16 @@ final class Transfer {
     }
 
     CompletableFuture<HttpResponse.Full> upload(long offset, byte[] piece) {
-        return session("restore").send("POST", "&at=" + offset, piece).thenApply(response -> {
-            if (response.status() == 204) {
-                bytes.set(offset + piece.length);
-                if (piece.length == 0) {
-                    clientDone.complete(0);
-                }
-            }
-            return response;
-        });
+        return session(order.kind().equals("create") ? "create" : "restore")
+                .send("POST", "&at=" + offset, piece)
+                .thenApply(response -> {
+                    if (response.status() == 204) {
+                        bytes.set(offset + piece.length);
+                        if (piece.length == 0) {
+                            clientDone.complete(0);
+                        }
+                    }
+                    return response;
+                });
     }
 }

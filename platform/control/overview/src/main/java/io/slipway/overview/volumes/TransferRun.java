@@ -1,6 +1,8 @@
 package io.slipway.overview.volumes;
 
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.placement.Node;
@@ -12,7 +14,10 @@ import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,18 +34,45 @@ final class TransferRun {
     private final VolumeCatalog.Item item;
     private final Transfer transfer;
     private final ComponentContext context;
+    private final Copying copying;
+    private final Consumer<RunSpec> review;
     private final String time;
     private VolumeHolds.@Nullable Hold hold;
     private boolean committing;
 
-    /** @throws ApiError if the app has no such volume */
-    TransferRun(VolumeCatalog catalog, VolumeCatalog.Found found, Transfer transfer, ComponentContext context) {
+    /**
+     * Prepares it.
+     *
+     * @param review refuses the data of an app, pod or job to a caller who may not have it
+     * @throws ApiError if the app has no such volume
+     */
+    TransferRun(
+            VolumeCatalog catalog,
+            VolumeCatalog.Found found,
+            Transfer transfer,
+            ComponentContext context,
+            Consumer<RunSpec> review) {
+        this.review = review;
+        this.copying = new Copying(transfer);
         this.catalog = catalog;
         this.found = found;
         this.transfer = transfer;
         this.context = context;
         this.item = found.get(transfer.order().volume(), transfer.order().agentId());
         this.time = TIME.format(context.clock().now());
+        permitted(item);
+    }
+
+    private VolumeCatalog.Item permitted(VolumeCatalog.Item one) {
+        Stream.ofNullable(one.known()).flatMap(known -> known.users().stream()).forEach(review);
+        if (one.known() != null && one.known().location().isHostPath()) {
+            throw new ApiError(
+                    409,
+                    "Slipway does not copy " + one.row().path() + " of "
+                            + one.row().host()
+                            + "; pack it with tar, and make a volume of that with 'slipway volume create --from'");
+        }
+        return one;
     }
 
     void run() {
@@ -81,7 +113,8 @@ final class TransferRun {
     private String backup() {
         boolean live = Boolean.TRUE.equals(transfer.order().live());
         requireFolder(item);
-        VolumeHolds.Hold held = live || item.known() == null ? null : stopSpare("its volume is being backed up");
+        VolumeHolds.Hold held =
+                live || item.known() == null ? null : stopSpare(List.of(location()), "its volume is being backed up");
         try (AgentVolumes.Session reading = read(item.row(), live)) {
             transfer.open(reading);
             transfer.await(transfer.clientDone()::isDone);
@@ -96,36 +129,73 @@ final class TransferRun {
     /** The instance runs on until the archive has proved to be complete. */
     private String restore() {
         String from = transfer.order().from();
-        try (AgentVolumes.Session writing = write(location(), from != null)) {
+        VolumeLocation volume = location();
+        VolumeLocation target = restoredAs(volume);
+        try (AgentVolumes.Session writing = write(target, item, from != null)) {
             if (from == null) {
                 transfer.open(writing);
             } else {
-                copy(found.get(from, null).row(), writing);
+                copy(
+                        permitted(found.only(row -> !row.equals(item.row())).get(from, null))
+                                .row(),
+                        writing);
             }
-            awaitUnpacked(writing);
-            VolumeHolds.Hold held = stop("its volume is being restored");
+            copying.awaitUnpacked(writing);
+            VolumeHolds.Hold held = stop(List.of(volume), "its volume is being restored");
             transfer.await(() -> writing.offer(new byte[0]) && decide(all -> all.isStopped(held))); // keeps the session
             committing = true;
-            install(writing);
+            copying.install(writing);
+            if (!target.equals(volume)) {
+                var unused = decide(all -> all.exchange(held, List.of(target)));
+            }
         }
         return "";
     }
 
+    /** A lost volume gets another node. One in the engine becomes a folder, and the engine's stays as an orphan. */
+    private VolumeLocation restoredAs(VolumeLocation volume) {
+        String unique = context.ids().hex(4);
+        String to = transfer.order().to();
+        if (volume.lost()) {
+            return relocate(List.of(volume), to, unique).get(0);
+        }
+        if (to != null
+                && !to.equals(volume.hostname())
+                && !to.equals(volume.agentId().value())) {
+            throw new ApiError(
+                    409,
+                    "it is on " + volume.hostname()
+                            + "; move it with 'slipway volume move', or if that node is gone, first run 'slipway node remove "
+                            + volume.agentId() + "'");
+        }
+        return volume.engine() == null
+                ? volume
+                : decide(all -> all.requireMovable(volume))
+                        .copiedTo(volume.nextId(unique), volume.node(), List.of(), null);
+    }
+
     private String move() {
         VolumeLocation volume = location();
+        requireFolder(item);
         List<VolumeLocation> volumes = decide(all -> all.together(volume));
-        volumes.forEach(one -> requireFolder(found.get(one.persistenceId(), null)));
+        transfer.include(volumes.stream().map(VolumeLocation::app).collect(Collectors.toSet()));
+        VolumeCatalog.Found here =
+                catalog.find(PathId.ROOT, false, item.row().agentId()::equals).join();
+        List<VolumeCatalog.Item> sources = volumes.stream()
+                .map(one -> permitted(here.get(one.persistenceId(), null)))
+                .toList();
+        sources.forEach(TransferRun::requireFolder);
         String unique = context.ids().hex(4);
         List<VolumeLocation> copies = relocate(volumes, transfer.order().to(), unique);
         VolumeLocation target = copies.get(0);
-        write(target, true).close(); // the instance does not stop for a node that cannot take its data
-        VolumeHolds.Hold held = stopSpare("its volumes are being moved to " + target.hostname());
+        write(target, sources.get(0), true).close(); // no instance stops for a node that cannot take its data
+        VolumeHolds.Hold held = stopSpare(volumes, "its volumes are being moved to " + target.hostname());
         try {
             for (int i = 0; i < volumes.size(); i++) {
-                try (AgentVolumes.Session writing = write(copies.get(i), true)) {
-                    copy(found.get(volumes.get(i).persistenceId(), null).row(), writing);
-                    awaitUnpacked(writing);
-                    install(writing);
+                try (AgentVolumes.Session writing = write(copies.get(i), sources.get(i), true)) {
+                    copy(sources.get(i).row(), writing);
+                    copying.awaitUnpacked(writing);
+                    copying.install(writing);
                 }
             }
             List<VolumeLocation> now = relocate(
@@ -196,23 +266,27 @@ final class TransferRun {
     }
 
     /** Stops the instance if its service can do without it, and waits for that. */
-    private VolumeHolds.Hold stopSpare(String reason) {
-        if (decide(all -> all.endangersService(location()))) {
+    private VolumeHolds.Hold stopSpare(List<VolumeLocation> volumes, String reason) {
+        if (decide(all -> volumes.stream().anyMatch(all::endangersService))) {
             throw new ApiError(
                     409,
                     "another node of " + item.row().app()
                             + " is down, so this one must not stop; try again when all are healthy");
         }
-        VolumeHolds.Hold held = stop(reason);
+        VolumeHolds.Hold held = stop(volumes, reason);
         awaitStop(held);
         return held;
     }
 
-    private VolumeHolds.Hold stop(String reason) {
-        VolumeHolds.Hold held = decide(all -> all.holdFor(location(), reason));
+    private VolumeHolds.Hold stop(List<VolumeLocation> volumes, String reason) {
+        VolumeHolds.Hold held = decide(all -> all.holdFor(volumes, reason));
         hold = held;
         if (decide(all -> all.stop(held))) {
-            transfer.step("stopping instance " + held.index() + " of " + held.app());
+            transfer.step(
+                    item.row().instance() == null
+                            ? "stopping " + String.join(", ", item.row().users())
+                            : "stopping instance " + item.row().instance() + " of "
+                                    + item.row().app());
         }
         return held;
     }
@@ -233,10 +307,10 @@ final class TransferRun {
                 .open("read", new VolumeCalls.Read(found.framework(), volume.id(), live));
     }
 
-    private AgentVolumes.Session write(VolumeLocation volume, boolean setuid) {
-        VolumeOperations.Known known = item.known();
-        boolean forImage =
-                known != null && known.app() != null && !known.app().images().isEmpty();
+    private AgentVolumes.Session write(VolumeLocation volume, VolumeCatalog.Item of, boolean setuid) {
+        VolumeOperations.Known known = of.known();
+        boolean forImage = known != null
+                && known.users().stream().anyMatch(user -> !user.images().isEmpty());
         return agent(volume)
                 .open(
                         "write",
@@ -249,32 +323,7 @@ final class TransferRun {
     }
 
     private void copy(VolumeCatalog.Row source, AgentVolumes.Session writing) {
-        transfer.step("copying " + source.id() + " to " + writing.agent().host());
-        try (AgentVolumes.Session reading = read(source, false)) {
-            AgentVolumes.Output output = null;
-            do {
-                output = reading.read(output == null ? 0 : output.next());
-                byte[] piece = output.bytes();
-                transfer.await(() -> piece.length == 0 || writing.offer(piece));
-                transfer.copied(piece.length);
-            } while (output.exitCode() == null);
-            if (output.exitCode() != 0) {
-                throw new ApiError(409, "files of " + source.id() + " changed while they were copied");
-            }
-            transfer.await(() -> writing.offer(new byte[0]));
-        }
-    }
-
-    private void awaitUnpacked(AgentVolumes.Session writing) {
-        transfer.await(() -> writing.read(0).next() > 0);
-    }
-
-    private void install(AgentVolumes.Session writing) {
-        transfer.step("writing to the disk of " + writing.agent().host());
-        writing.agent()
-                .call("install", new VolumeCalls.Session(writing.id()), VolumeCalls.Session.class)
-                .join();
-        transfer.await(() -> writing.read(1).exitCode() != null);
+        copying.copy(source.id(), read(source, false), writing);
     }
 
     /** Returns false if the folder may stay, as an orphan. */

@@ -3,6 +3,7 @@ package io.slipway.overview.volumes;
 import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
@@ -32,12 +33,18 @@ import org.jspecify.annotations.Nullable;
 /** Compares the scheduler's volumes with the folders on the agents. Thread-safe. */
 record VolumeCatalog(
         Scheduler scheduler, Master master, Function<String, CompletionStage<Optional<HttpHandler>>> agents) {
+    private static final String NO_FOLDER = "its node has no folder for it";
     private static final long WAIT_SECONDS = 15;
 
     /**
      * A volume as the API shows it.
      *
-     * @param state {@code in-use}; {@code kept} for an app that may use it again; or {@code orphan}
+     * @param state {@code in-use}; {@code kept} for an app that may use it again; {@code orphan}; or "lost" with
+     *     its node
+     * @param kind "persistent" for that of an instance, "named", "engine" or "host"
+     * @param names its full name, and earlier ones that still work
+     * @param users the apps and pods that mount it, and the jobs by their paths
+     * @param recorded whether the masters know it
      * @param instance null, like the path, for a folder that is not on record
      * @param note why it is in that state, or what is wrong with it
      */
@@ -54,10 +61,20 @@ record VolumeCatalog(
             @Nullable Long sizeMb,
             @Nullable Long usedBytes,
             @Nullable Long freeBytes,
-            @Nullable String folder) {}
+            @Nullable String folder,
+            String kind,
+            List<String> names,
+            List<String> users,
+            @Nullable String engine,
+            boolean recorded) {}
 
     /** @param known null for a folder that is not on record */
-    record Item(Row row, VolumeOperations.@Nullable Known known) {}
+    record Item(Row row, VolumeOperations.@Nullable Known known, VolumeCalls.@Nullable Stored stored) {
+        /** Whether its node has answered that it has no folder for it. */
+        boolean isAbsent() {
+            return row.note().startsWith(NO_FOLDER);
+        }
+    }
 
     /** @param warnings about the agents that could not be asked */
     record Found(String framework, List<Item> items, List<String> warnings) {
@@ -93,13 +110,13 @@ record VolumeCatalog(
         return new AgentVolumes(host, agents.apply(id));
     }
 
-    /** The volumes of exactly this app or pod, without their usage. */
+    /** The volumes of exactly this app, pod or group, without their usage. */
     CompletableFuture<Found> of(PathId app) {
         return find(app, false, any -> true)
                 .thenApply(found -> found.only(row -> row.app().equals(app.toString())));
     }
 
-    /** The volumes of an app, a pod or a group on the agents with these ids. */
+    /** The volumes that belong to an app, a pod or a group, or are mounted there, on the agents with these ids. */
     CompletableFuture<Found> find(PathId path, boolean measure, Predicate<String> on) {
         Predicate<PathId> wanted = app -> app.isWithin(path);
         return scheduler
@@ -109,7 +126,7 @@ record VolumeCatalog(
                                 fleet.agents().stream()
                                         .filter(one -> on.test(one.id().value())),
                                 before,
-                                path.safe(),
+                                path,
                                 measure)))
                 // Read again: a volume is on record before it has a folder, so a new one is never taken for an orphan.
                 .thenCompose(answers -> scheduler
@@ -119,21 +136,36 @@ record VolumeCatalog(
     }
 
     private CompletableFuture<List<Answer>> ask(
-            Stream<Fleet.Member> members, VolumeOperations.Inventory inventory, String prefix, boolean measure) {
-        Map<AgentId, List<String>> known = inventory.volumes().stream()
+            Stream<Fleet.Member> members, VolumeOperations.Inventory inventory, PathId path, boolean measure) {
+        Map<AgentId, List<VolumeLocation>> known = inventory.volumes().stream()
+                .filter(one -> concerns(one, app -> app.isWithin(path)))
                 .map(VolumeOperations.Known::location)
-                .collect(Collectors.groupingBy(
-                        VolumeLocation::agentId,
-                        Collectors.mapping(VolumeLocation::persistenceId, Collectors.toList())));
+                .collect(Collectors.groupingBy(VolumeLocation::agentId));
         List<CompletableFuture<Answer>> all = members.filter(
                         any -> !inventory.framework().isEmpty())
                 .map(member -> ask(
                         member,
-                        new VolumeCalls.Search(
-                                inventory.framework(), prefix, known.getOrDefault(member.id(), List.of()), measure)))
+                        search(inventory.framework(), path, known.getOrDefault(member.id(), List.of()), measure)))
                 .toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
+    }
+
+    private static boolean concerns(VolumeOperations.Known volume, Predicate<PathId> wanted) {
+        return wanted.test(volume.location().app())
+                || volume.users().stream().map(RunSpec::id).anyMatch(wanted);
+    }
+
+    private static VolumeCalls.Search search(
+            String framework, PathId path, List<VolumeLocation> known, boolean measure) {
+        return new VolumeCalls.Search(
+                framework,
+                path.safe(),
+                known.stream().map(VolumeLocation::persistenceId).toList(),
+                measure,
+                known.stream()
+                        .filter(one -> one.engine() != null && !one.doomed())
+                        .collect(Collectors.toMap(VolumeLocation::persistenceId, one -> String.valueOf(one.engine()))));
     }
 
     private CompletableFuture<Answer> ask(Fleet.Member member, VolumeCalls.Search search) {
@@ -156,15 +188,17 @@ record VolumeCatalog(
         Set<String> recorded = new HashSet<>();
         List<Item> items = new ArrayList<>();
         for (VolumeOperations.Known known : inventory.volumes()) {
-            recorded.add(known.location().persistenceId());
-            if (!known.location().doomed() && wanted.test(known.location().app())) {
-                items.add(new Item(row(known, byAgent.get(known.location().agentId())), known));
+            if (!known.location().lost()) { // its machine may have joined again
+                recorded.add(known.location().persistenceId());
+            }
+            if (!known.location().doomed() && concerns(known, wanted)) {
+                items.add(item(known, byAgent.get(known.location().agentId())));
             }
         }
         for (Answer answer : answers) {
             answer.volumes().stream()
                     .filter(one -> !recorded.contains(one.id()) && wanted.test(VolumeNames.appOf(one.id())))
-                    .forEach(one -> items.add(new Item(orphan(one, answer.agent()), null)));
+                    .forEach(one -> items.add(new Item(orphan(one, answer.agent()), null, one)));
         }
         items.sort(Comparator.comparing(item -> item.row().id()));
         return new Found(
@@ -175,35 +209,47 @@ record VolumeCatalog(
                         .toList());
     }
 
-    private static Row row(VolumeOperations.Known known, @Nullable Answer answer) {
+    private static Item item(VolumeOperations.Known known, @Nullable Answer answer) {
         VolumeLocation at = known.location();
         Optional<VolumeCalls.Stored> stored = Stream.ofNullable(answer)
                 .flatMap(one -> one.volumes().stream())
                 .filter(one -> one.id().equals(at.persistenceId()))
                 .findFirst();
-        String missing = answer == null
-                ? "its node is not connected"
-                : Objects.requireNonNullElse(answer.problem(), "its node has no folder for it");
-        String unused = known.sizeMb() == null ? "orphan" : "kept";
-        return new Row(
+        String missing =
+                answer == null ? "its node is not connected" : Objects.requireNonNullElse(answer.problem(), NO_FOLDER);
+        String state = known.wanted() ? "in-use" : known.users().isEmpty() ? "orphan" : "kept";
+        boolean owned = at.index() != VolumeLocation.NO_INSTANCE;
+        Row row = new Row(
                 at.persistenceId(),
                 at.app().toString(),
-                at.index(),
+                owned ? at.index() : null,
                 at.containerPath(),
-                known.wanted() ? "in-use" : unused,
-                stored.isEmpty() ? missing : whyUnused(known),
+                at.lost() ? "lost" : state,
+                at.lost() ? at.loss() : stored.isEmpty() && !at.isHostPath() ? missing : note(known),
                 at.agentId().value(),
                 at.hostname(),
                 known.task(),
                 known.sizeMb(),
                 stored.map(VolumeCalls.Stored::usedBytes).orElse(null),
                 stored.map(VolumeCalls.Stored::freeBytes).orElse(null),
-                stored.map(VolumeCalls.Stored::folder).orElse(null));
+                stored.map(VolumeCalls.Stored::folder).orElse(null),
+                owned ? "persistent" : at.isHostPath() ? "host" : at.name() == null ? "engine" : "named",
+                at.names(),
+                known.users().stream().map(user -> user.id().toString()).toList(),
+                at.engine(),
+                true);
+        return new Item(row, known, stored.orElse(null));
     }
 
-    private static String whyUnused(VolumeOperations.Known known) {
+    private static String note(VolumeOperations.Known known) {
+        if (known.location().isHostPath()) {
+            return "an instance stays on this node for " + known.location().containerPath();
+        }
         if (known.wanted()) {
             return "";
+        }
+        if (known.location().index() == VolumeLocation.NO_INSTANCE) {
+            return known.users().isEmpty() ? "no app, pod or job mounts it" : "none of its users runs now";
         }
         if (known.app() == null) {
             return "its app was removed; one with the same id gets it again";
@@ -227,6 +273,11 @@ record VolumeCatalog(
                 null,
                 stored.usedBytes(),
                 stored.freeBytes(),
-                stored.folder());
+                stored.folder(),
+                stored.engine() == null ? "persistent" : "engine",
+                List.of(),
+                List.of(),
+                stored.engine(),
+                false);
     }
 }

@@ -19,6 +19,7 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.agent.VolumeCalls;
@@ -31,11 +32,14 @@ import io.slipway.scheduler.operations.VolumeOperations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * {@code /slipway/v1/volumes}; see {@code docs/apps/volumes.md}. Permissions depend on the parameter {@code app}, so
@@ -45,8 +49,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private static final String PATH = "/slipway/v1/volumes";
 
     private static final String TRANSFER = PATH + "/transfers/{id}";
-    private static final Parameter APP =
-            Parameter.text("app", "The app or pod that has the volume; in a list also a group.");
+    private static final Parameter APP = Parameter.text("app", "The app, pod or group that has the volume.");
     private static final Parameter AGENT = Parameter.text("agentId", "Only the volumes on this agent.");
     private static final Target OWNER = (request, path) -> List.of(app(request).toString());
 
@@ -61,7 +64,30 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                     .query(APP, AGENT, Parameter.text("id", "The id of the volume."))
                     .returns(200, VolumeCatalog.Row.class)
                     .by((api, request, path) -> api.remove(request)),
-            Route.of("startTransfer", "PUT", TRANSFER, Need.CHANGE, "Starts to back up, restore or move a volume.")
+            Route.of("renameVolume", "PATCH", PATH, Need.CHANGE, "Gives a volume a name in its group.")
+                    .about(OWNER)
+                    .query(APP)
+                    .reads(Renaming.class)
+                    .returns(200, Renaming.class)
+                    .by((api, request, path) -> api.rename(request)),
+            Route.of(
+                            "findEngineVolumes",
+                            "GET",
+                            PATH + "/engine",
+                            Need.CHANGE,
+                            "Finds the nodes whose engines have a volume of this name.")
+                    .about(OWNER)
+                    .query(APP, Parameter.text("name", "Its name in the engine."))
+                    .returns(200, EngineSearch.EngineVolumes.class)
+                    .by((api, request, path) -> new EngineSearch(api.catalog)
+                            .find(request.query().first("name").orElse(""))
+                            .thenApply(VolumesApi::json)),
+            Route.of(
+                            "startTransfer",
+                            "PUT",
+                            TRANSFER,
+                            Need.CHANGE,
+                            "Starts to create, back up, restore or move a volume.")
                     .about(OWNER)
                     .query(APP)
                     .reads(Transfer.Order.class)
@@ -104,6 +130,9 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private final VolumeCatalog catalog;
     private final Router router = ROUTES.router(this);
     private final Map<String, Transfer> transfers = new LinkedHashMap<>();
+
+    /** The id of a volume, and its new full name. */
+    private record Renaming(String id, String name) {}
 
     private record Listing(List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings) {}
 
@@ -167,7 +196,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     }
 
     private void requireIdle(PathId app) {
-        running().stream().filter(one -> one.app().equals(app)).findFirst().ifPresent(one -> {
+        running().stream().filter(one -> one.concerns(app)).findFirst().ifPresent(one -> {
             throw new ApiError(
                     409,
                     "a " + one.order().kind() + " of " + one.order().volume()
@@ -192,12 +221,65 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                                     "delete",
                                     new VolumeCalls.Delete(found.framework(), row.id()),
                                     VolumeCalls.Delete.class)
-                    : catalog.scheduler().volumes(all -> all.remove(known.location()));
+                    : catalog.scheduler()
+                            .volumes(all ->
+                                    item.isAbsent() ? all.forget(known.location()) : all.remove(known.location()));
             return removed.thenApply(done -> {
                 context.events().log("volume-removed", "app", row.app(), "volume", row.id(), "host", row.host());
                 return json(row);
             });
         });
+    }
+
+    private CompletionStage<HttpResponse> rename(HttpRequest request) {
+        Renaming wanted = body(request, Renaming.class);
+        return catalog.of(app(request))
+                .thenCompose(found -> {
+                    VolumeOperations.Known known = Objects.requireNonNull(found.only(VolumeCatalog.Row::recorded)
+                            .get(wanted.id(), null)
+                            .known());
+                    known.users().forEach(reviewOf(request)::checkVolumesOf);
+                    reviewOf(request).checkEnding(Set.of(groupOf(wanted.name())));
+                    return catalog.scheduler().volumes(all -> all.naming().rename(wanted.id(), wanted.name()));
+                })
+                .thenApply(volume -> {
+                    context.events()
+                            .log(
+                                    "volume-renamed",
+                                    "app",
+                                    volume.app().toString(),
+                                    "volume",
+                                    wanted.id(),
+                                    "name",
+                                    wanted.name());
+                    return json(wanted);
+                });
+    }
+
+    private static PathId groupOf(String name) {
+        if (!name.startsWith("/") || !NamedVolume.isValid(name)) {
+            throw ApiError.badRequest("name '" + name
+                    + "': expected a group and up to 100 letters, digits and _.-, such as /shop/uploads");
+        }
+        return NamedVolume.groupOf(name);
+    }
+
+    private static ChangeReview reviewOf(HttpRequest request) {
+        return request.attached(ChangeReview.class).orElse(ChangeReview.NONE);
+    }
+
+    private Runnable work(HttpRequest request, Transfer transfer, VolumeCatalog.Found found) {
+        Transfer.Order order = transfer.order();
+        if (!order.kind().equals("create")) {
+            return new TransferRun(catalog, found, transfer, context, reviewOf(request)::checkVolumesOf)::run;
+        }
+        if (!groupOf(order.volume()).equals(transfer.app())) {
+            throw ApiError.badRequest(order.volume() + " is not in the group " + transfer.app());
+        }
+        if (order.engine() != null) { // the volumes of an engine may be anybody's
+            reviewOf(request).checkEnding(Set.of(PathId.ROOT));
+        }
+        return new Creation(catalog, found.framework(), transfer, context)::run;
     }
 
     private CompletionStage<HttpResponse> start(HttpRequest request, String id) {
@@ -207,7 +289,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Transfer transfer = new Transfer(id, app(request), order(request), context.clock());
         return catalog.of(transfer.app()).thenCompose(found -> {
             review(request);
-            return status(begin(id, transfer, found));
+            return status(begin(id, transfer, () -> work(request, transfer, found)));
         });
     }
 
@@ -219,24 +301,27 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Optional.of(app(request))
                 .filter(app -> !app.isRoot())
                 .flatMap(catalog.scheduler().snapshot().root()::runSpec)
-                .ifPresent(request.attached(ChangeReview.class).orElse(ChangeReview.NONE)::checkVolumesOf);
+                .ifPresent(reviewOf(request)::checkVolumesOf);
     }
 
     private static Transfer.Order order(HttpRequest request) {
+        Transfer.Order order = body(request, Transfer.Order.class);
+        if (!order.kind().matches("backup|restore|move|create")) {
+            throw ApiError.badRequest("kind '" + order.kind() + "': expected backup, restore or move, or create");
+        }
+        return order;
+    }
+
+    private static <T> T body(HttpRequest request, Class<T> type) {
         try {
-            Transfer.Order order =
-                    JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), Transfer.Order.class);
-            if (!order.kind().matches("backup|restore|move")) {
-                throw ApiError.badRequest("kind '" + order.kind() + "': expected backup, restore or move");
-            }
-            return order;
+            return JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), type);
         } catch (JsonException e) {
             throw ApiError.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
     /** A repeated request gets the transfer of the first. */
-    private synchronized Transfer begin(String id, Transfer transfer, VolumeCatalog.Found found) {
+    private synchronized Transfer begin(String id, Transfer transfer, Supplier<Runnable> work) {
         String key = transfer.app() + " " + id;
         Transfer first = transfers.get(key);
         if (first != null) {
@@ -246,12 +331,12 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         if (running().size() >= RUNNING_MAX) {
             throw new ApiError(429, RUNNING_MAX + " volumes are being copied already; try again later");
         }
-        TransferRun run = new TransferRun(catalog, found, transfer, context);
+        Runnable run = work.get();
         if (transfers.size() >= REMEMBERED_MAX) {
             transfers.values().stream().filter(Transfer::hasEnded).findFirst().ifPresent(transfers.values()::remove);
         }
         transfers.put(key, transfer);
-        Daemons.start("volume-transfer", run::run);
+        Daemons.start("volume-transfer", run);
         return transfer;
     }
 

@@ -89,6 +89,7 @@ class ServiceTest {
                     throw new AssertionError("a status needs no master");
                 });
         SchedulerSnapshot snapshot = new SchedulerSnapshot(
+                List.of(),
                 NOW,
                 List.of(),
                 PersistentMap.of(),

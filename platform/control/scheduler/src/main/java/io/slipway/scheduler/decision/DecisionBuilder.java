@@ -1,11 +1,13 @@
 package io.slipway.scheduler.decision;
 
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.Decision;
 import io.slipway.scheduler.everynode.EveryNode;
+import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,11 @@ public final class DecisionBuilder {
     /** What instances with persistent volumes can get on their agents. */
     public InPlaceChanges inPlace() {
         return inPlace;
+    }
+
+    /** What launches have to respect about data. */
+    public DataGate data() {
+        return inPlace.data();
     }
 
     /** What apps on every node have to do. */
@@ -126,6 +134,7 @@ public final class DecisionBuilder {
      */
     public void restart(Instance instance, String reason) {
         if (instance.condition().isUnreachable()) {
+            abandon(instance);
             Instance next = InstanceMachine.withoutTask(instance, now);
             put(next);
             publish(ApiEvents.instanceChanged(instance, Condition.KILLED, now));
@@ -141,6 +150,16 @@ public final class DecisionBuilder {
         put(instance.paused(pause, reason));
         if (instance.run() != null) {
             kill(instance, reason);
+        }
+    }
+
+    /** A task that is given up may still run, so its volumes get no other writer yet. */
+    private void abandon(Instance instance) {
+        List<String> volumes = data().users().writtenAlone(instance);
+        Run run = instance.placed();
+        if (!volumes.isEmpty() && data().recordsLives()) {
+            instance.taskIds()
+                    .forEach(task -> record(new Entry.WriterAbandoned(task, run.agentId(), run.hostname(), volumes)));
         }
     }
 
@@ -167,6 +186,7 @@ public final class DecisionBuilder {
     public void remove(Instance instance) {
         forget(instance);
         if (instance.run() != null) {
+            abandon(instance);
             publish(ApiEvents.instanceChanged(instance, Condition.KILLED, now));
         }
     }
@@ -175,19 +195,37 @@ public final class DecisionBuilder {
     public void forget(Instance instance) {
         record(new Entry.InstanceRemoved(instance.id()));
         if (instance.goal() == Goal.DECOMMISSIONED) {
-            destroy(core.volumes(instance.app()).stream()
-                    .filter(volume -> volume.index() == instance.index())
-                    .toList());
+            wipe(core.volumeTable().of(instance.app(), instance.index()), Set.of(instance.app()));
         }
     }
 
-    /** Destroys volumes that no task uses. They stay on record until the master has certainly received the call. */
+    /**
+     * Destroys the volumes that nobody uses outside these apps and groups. An external volume stays unless a person has
+     * given it a name.
+     */
+    public void wipe(List<VolumeLocation> volumes, Set<PathId> wiped) {
+        destroy(volumes.stream()
+                .filter(volume -> volume.name() == null
+                        ? volume.engine() == null
+                        : data().users().of(volume).stream()
+                                .allMatch(user -> wiped.stream().anyMatch(user.id()::isWithin)))
+                .toList());
+    }
+
+    /**
+     * The only way in which the scheduler deletes data. Volumes stay on record until the master has certainly received
+     * the call, and their agents wait until no task uses them.
+     */
     public void destroy(List<VolumeLocation> volumes) {
         Map<AgentId, List<String>> byAgent = new TreeMap<>();
         for (VolumeLocation volume : volumes) {
-            record(new Entry.VolumePut(volume.condemned()));
-            byAgent.computeIfAbsent(volume.agentId(), agent -> new ArrayList<>())
-                    .add(volume.persistenceId());
+            if (volume.lost() || volume.isHostPath()) {
+                record(new Entry.VolumeRemoved(volume.persistenceId()));
+            } else {
+                record(new Entry.VolumePut(volume.condemned()));
+                byAgent.computeIfAbsent(volume.agentId(), agent -> new ArrayList<>())
+                        .add(volume.persistenceId());
+            }
         }
         byAgent.forEach((agent, ids) -> send(new Call.DestroyVolumes(agent, ids)));
     }

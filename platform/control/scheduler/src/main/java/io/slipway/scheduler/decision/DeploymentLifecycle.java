@@ -1,12 +1,18 @@
 package io.slipway.scheduler.decision;
 
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.GroupChanges;
+import io.slipway.marathonapi.NamedVolume;
+import io.slipway.marathonapi.PathId;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.journal.Entry.TreeChanged;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The start, the steps and the end of a deployment. */
@@ -37,6 +43,7 @@ public final class DeploymentLifecycle {
         }
         Deployment next = deployment.at(deployment.currentStep() + 1);
         if (next.isComplete()) {
+            wipeShared(builder, deployment);
             builder.record(new Entry.DeploymentRemoved(deployment.id()));
             builder.publish(new ApiEvent.DeploymentSuccess(ApiEvents.plan(deployment), builder.now()));
         } else {
@@ -53,5 +60,30 @@ public final class DeploymentLifecycle {
                     ApiEvents.plan(deployment), ApiEvents.currentStep(deployment), builder.now()));
         }
         builder.publish(new ApiEvent.DeploymentFailed(ApiEvents.plan(deployment), reason, builder.now()));
+    }
+
+    /** A named volume goes with its group, or with the last of its users. So do the records of host paths. */
+    private static void wipeShared(DecisionBuilder builder, Deployment deployment) {
+        Set<PathId> wiped = deployment.wipe();
+        if (wiped.isEmpty()) {
+            return;
+        }
+        Set<String> mounted = deployment.before().values().stream()
+                .filter(app -> wiped.contains(app.id()))
+                .flatMap(app -> DataUse.of(app).named().keySet().stream())
+                .collect(Collectors.toSet());
+        List<PathId> groups =
+                wiped.stream().filter(id -> !deployment.affects(id)).toList();
+        Predicate<String> meant =
+                name -> mounted.contains(name) || groups.stream().anyMatch(NamedVolume.groupOf(name)::isWithin);
+        builder.wipe(
+                builder.core().volumeTable().kept().stream()
+                        .filter(one -> one.isHostPath()
+                                ? wiped.contains(one.app())
+                                : one.names().stream().anyMatch(meant))
+                        .filter(one ->
+                                builder.data().users().definitions(one).isEmpty()) // else an app was deployed meanwhile
+                        .toList(),
+                wiped);
     }
 }

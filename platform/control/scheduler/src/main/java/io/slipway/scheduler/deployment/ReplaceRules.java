@@ -1,5 +1,6 @@
 package io.slipway.scheduler.deployment;
 
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.RunSpec;
 
 /**
@@ -52,6 +53,10 @@ public record ReplaceRules(int start, int stop) {
         int wanted = app.instances();
         int minServing = minServing(app);
         int maxInstances = maxInstances(app);
+        if (!app.isResident() && needsOwnPlace(app)) {
+            maxInstances = wanted;
+            minServing = Math.min(minServing, Math.max(0, wanted - 1));
+        }
         if (minServing == maxInstances && maxInstances <= count.serving()) {
             if (app.isResident() || app.isSingleInstance()) {
                 minServing--;
@@ -82,5 +87,14 @@ public record ReplaceRules(int start, int stop) {
     /** How many instances may exist during a restart. */
     public static int maxInstances(RunSpec app) {
         return (int) Math.floor(app.instances() * (1 + app.upgradeStrategy().maximumOverCapacity()) + 1e-9);
+    }
+
+    /** Whether a new instance has to go to the data of an old one, and cannot run beside that. */
+    private static boolean needsOwnPlace(RunSpec app) {
+        DataUse use = DataUse.of(app);
+        return use.writesAlone()
+                || (use.bindsToNodes()
+                        && app.portRequests().stream()
+                                .anyMatch(port -> port.hostPort() != null && port.hostPort() > 0));
     }
 }

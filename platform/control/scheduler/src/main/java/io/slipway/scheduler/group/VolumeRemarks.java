@@ -2,7 +2,7 @@ package io.slipway.scheduler.group;
 
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
-import io.slipway.marathonapi.UnreachableStrategy;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Volume;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +56,7 @@ final class VolumeRemarks {
 
     private static List<String> external(AppDefinition app, Volume.External volume) {
         List<String> remarks = new ArrayList<>();
-        String driver =
-                volume.options().getOrDefault("dvdi/driver", volume.options().getOrDefault("driver", ""));
+        String driver = volume.driver();
         if (driver.isEmpty()) {
             remarks.add("has no option dvdi/driver, so its options are ignored, and each node creates a local volume"
                     + " of its own; name a driver, or 'local'");
@@ -70,13 +69,12 @@ final class VolumeRemarks {
                             : "has a size, which is ignored unless the driver '" + driver
                                     + "' creates the volume and knows the option size");
         }
-        boolean remote = !local || volume.options().containsKey("dvdi/device");
-        if (remote
+        if (!volume.isLocal()
                 && !volume.shared()
                 && !volume.readOnly()
-                && !(app.unreachableStrategy() instanceof UnreachableStrategy.Disabled)) {
-            remarks.add("can get two writers, because a task on an unreachable node is replaced while it may still"
-                    + " run; set \"unreachableStrategy\": \"disabled\" unless its driver prevents that");
+                && !DataUse.of(app).writesAlone()) {
+            remarks.add("can get two writers, because the app has several instances; set \"shared\": true if that is"
+                    + " meant");
         }
         return remarks;
     }

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.List;
@@ -65,5 +66,10 @@ record ExpectedVersion(PathId id, List<String> versions, ChangeReview next) impl
     @Override
     public void checkEnding(Set<PathId> apps) {
         next.checkEnding(apps);
+    }
+
+    @Override
+    public void checkVolumesOf(RunSpec spec) {
+        next.checkVolumesOf(spec);
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.inplace;
 
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Fetch;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
@@ -9,7 +10,6 @@ import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.Volume;
-import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.placement.Growth;
@@ -41,10 +41,12 @@ public final class InPlaceChanges {
     private final SchedulerGateway master;
     private final Set<String> defaultRoles;
     private final ImagePulls images;
-    private final VolumeHolds holds = new VolumeHolds();
+    private final DataGate data;
 
     /** @param defaultRoles the resource roles accepted by apps that list none */
-    public InPlaceChanges(SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles, ImagePulls images) {
+    public InPlaceChanges(
+            SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles, ImagePulls images, DataGate data) {
+        this.data = data;
         this.images = images;
         this.core = core;
         this.master = master;
@@ -130,11 +132,17 @@ public final class InPlaceChanges {
                 .flatMap(data -> growth.add(Requirements.of(app, defaultRoles), data, used));
     }
 
-    /** The apps and pods with persistent volumes that deployments change. */
+    /** Whether its only instance has to stop before the next one starts on the same node. */
+    public static boolean keepsNodeAlone(RunSpec app) {
+        DataUse use = DataUse.of(app);
+        return use.writesAlone() && use.bindsToNodes();
+    }
+
+    /** The apps and pods that deployments change in place. */
     public List<RunSpec> changing() {
         return core.deployments().stream()
                 .flatMap(deployment -> deployment.after().values().stream())
-                .filter(RunSpec::isResident)
+                .filter(app -> app.isResident() || keepsNodeAlone(app))
                 .toList();
     }
 
@@ -158,7 +166,7 @@ public final class InPlaceChanges {
         }
         Run run = instance.placed();
         return master.headroom()
-                .filter(any -> resizes(app, instance))
+                .filter(any -> app.isResident() && resizes(app, instance))
                 .flatMap(headroom -> headroom.agents().containsKey(run.agentId())
                         ? shortage(afterRestarted(headroom, app), app, instance)
                         : Optional.of("agent " + run.hostname() + " has not reported its resources yet"))
@@ -205,18 +213,9 @@ public final class InPlaceChanges {
         return growth;
     }
 
-    /** Any thread. */
-    public VolumeHolds holds() {
-        return holds;
-    }
-
-    /** Whether a planned launch may happen: the instance's data is not being copied, and has not moved since. */
-    public boolean mayStart(Instance instance, AgentId agent) {
-        return holds.reason(instance).isEmpty()
-                && core.volumes(instance.app()).stream()
-                        .filter(volume -> volume.index() == instance.index())
-                        .limit(1)
-                        .allMatch(volume -> volume.agentId().equals(agent));
+    /** What launches have to respect about data. */
+    public DataGate data() {
+        return data;
     }
 
     /** The {@link #obstacle} or the hold of each instance that has one. */
@@ -225,9 +224,7 @@ public final class InPlaceChanges {
         for (RunSpec app : changing()) {
             core.instances(app.id()).forEach(one -> obstacle(app, one).ifPresent(why -> all.put(one.id(), why)));
         }
-        for (PathId app : holds.apps()) {
-            core.instances(app).forEach(one -> holds.reason(one).ifPresent(why -> all.put(one.id(), why)));
-        }
+        all.putAll(data.obstacles());
         return all;
     }
 }

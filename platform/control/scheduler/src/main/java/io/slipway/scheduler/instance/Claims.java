@@ -40,15 +40,17 @@ public final class Claims {
             Function<PathId, Optional<RunSpec>> apps,
             Function<PathId, List<Instance>> instances) {
         Map<PathId, Map<Integer, List<String>>> ids = new HashMap<>();
+        Set<String> idle = new HashSet<>();
         for (VolumeLocation volume : volumes) {
-            if (!volume.doomed()) {
+            if (!volume.doomed() && volume.index() == VolumeLocation.NO_INSTANCE) {
+                idle.add(booking(volume));
+            } else if (!volume.doomed()) {
                 ids.computeIfAbsent(volume.app(), app -> new HashMap<>())
                         .computeIfAbsent(volume.index(), index -> new ArrayList<>())
                         .add(volume.persistenceId());
             }
         }
         Set<String> names = new HashSet<>();
-        Set<String> idle = new HashSet<>();
         ids.forEach((id, byIndex) -> {
             RunSpec app = apps.apply(id).filter(RunSpec::isResident).orElse(null);
             List<Instance> present = instances.apply(id);
@@ -78,5 +80,10 @@ public final class Claims {
                 .findFirst()
                 .map(first ->
                         new DataLocation(first.agentId(), first.hostname(), first.ports(), name(app, ids), existing));
+    }
+
+    /** The id under which the disk of a named volume is claimed. With another size, a new claim replaces the old one. */
+    public static String booking(VolumeLocation volume) {
+        return volume.persistenceId() + " " + volume.sizeMb();
     }
 }

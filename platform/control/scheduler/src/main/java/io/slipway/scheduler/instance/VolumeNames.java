@@ -2,17 +2,41 @@ package io.slipway.scheduler.instance;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.PersistentVolume;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The ids of persistent volumes, and their names in sandboxes. Pure. */
 public final class VolumeNames {
     private static final String LINK = ".volume";
+    private static final Pattern ID = Pattern.compile("[a-z0-9._-]*#(.+)#(named|\\d{1,9})-[0-9a-f]{8}");
     private static final String HIDDEN = ".volume-";
 
     private VolumeNames() {}
 
     /** @param unique differs from that of all earlier volumes of this instance and path */
     public static String id(PathId app, String containerPath, int index, String unique) {
-        return app.safe() + "#" + flat(containerPath) + "#" + index + "-" + unique;
+        return app.safe() + "#" + flat(containerPath) + "#" + (index < 0 ? "named" : index) + "-" + unique;
+    }
+
+    /** What an id says about its volume; the reverse of {@link #id}. */
+    public record Parts(PathId app, String containerPath, int index) {}
+
+    /** Empty for other names of folders, such as that of the content before a restore. */
+    public static Optional<Parts> parse(String id) {
+        Matcher parts = ID.matcher(id);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String path = parts.group(1).startsWith("~") ? absolute(parts.group(1)) : parts.group(1);
+        return Optional.of(new Parts(
+                appOf(id),
+                path,
+                parts.group(2).equals("named") ? VolumeLocation.NO_INSTANCE : Integer.parseInt(parts.group(2))));
+    }
+
+    private static String absolute(String flat) {
+        return flat.replace('~', '/').replace("%7E", "~").replace("%25", "%");
     }
 
     /** The app in the id of a volume; the root if it names none. */
@@ -34,13 +58,7 @@ public final class VolumeNames {
     public static PersistentVolume defined(PersistentVolume volume) {
         String link = volume.containerPath();
         return link.startsWith(LINK + "~")
-                ? new PersistentVolume(
-                        volume.persistenceId(),
-                        link.substring(LINK.length())
-                                .replace('~', '/')
-                                .replace("%7E", "~")
-                                .replace("%25", "%"),
-                        volume.sizeMb())
+                ? new PersistentVolume(volume.persistenceId(), absolute(link.substring(LINK.length())), volume.sizeMb())
                 : volume;
     }
 

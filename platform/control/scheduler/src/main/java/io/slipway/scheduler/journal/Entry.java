@@ -2,10 +2,13 @@ package io.slipway.scheduler.journal;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.runtime.format.Since;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
@@ -136,7 +139,19 @@ public sealed interface Entry {
     /** A volume was created, or is to be destroyed. */
     record VolumePut(VolumeLocation volume) implements Entry {}
 
-    /** A volume was destroyed or lost. */
+    /**
+     * A task was given up while its agent was unreachable, so it may still write.
+     *
+     * @param volumes those that no other exclusive writer gets until it has ended
+     */
+    @Since(level = NamedVolume.LEVEL, feature = "waiting for a writer on an unreachable node")
+    record WriterAbandoned(TaskId task, AgentId agent, String host, List<String> volumes) implements Entry {}
+
+    /** The task of {@link WriterAbandoned} is known to have ended. */
+    @Since(level = NamedVolume.LEVEL, feature = "waiting for a writer on an unreachable node")
+    record WriterEnded(TaskId task) implements Entry {}
+
+    /** A volume was destroyed or given up. */
     record VolumeRemoved(@JsonProperty("id") String persistenceId) implements Entry {}
 
     /**

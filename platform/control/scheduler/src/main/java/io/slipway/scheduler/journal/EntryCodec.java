@@ -78,6 +78,8 @@ public final class EntryCodec {
             .with("failure", Entry.TaskFailed.class)
             .with("volume", Entry.VolumePut.class)
             .with("volume-removed", Entry.VolumeRemoved.class)
+            .with("writer-abandoned", Entry.WriterAbandoned.class)
+            .with("writer-ended", Entry.WriterEnded.class)
             .with("release-began", Entry.ReleaseStarted.class)
             .with("release-moved", Entry.ReleaseStatusChanged.class)
             .with("release", Entry.ReleasePut.class)

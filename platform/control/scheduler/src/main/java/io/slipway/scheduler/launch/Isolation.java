@@ -74,6 +74,9 @@ record Isolation(TaskTemplate template, ContainerTemplate container, Map<String,
     /** Returns null for persistent volumes and secrets with relative paths, which are in the sandbox already. */
     private static @Nullable Source source(MountTemplate mount, TaskSpec spec) {
         MountTemplate.Source source = mount.source();
+        if (source instanceof MountTemplate.Named) {
+            return null; // DataAccess knows where it is
+        }
         if (source instanceof MountTemplate.Host host) {
             return new Source.HostPath(host.path());
         }

@@ -12,6 +12,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.DataAccess;
 import io.slipway.placement.DataLocation;
 import io.slipway.placement.Match;
 import io.slipway.placement.Node;
@@ -28,6 +29,7 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceMachine;
@@ -51,6 +53,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +83,7 @@ public final class LaunchPlan {
 
     /** The parameters of a plan, in addition to the core. */
     public record Context(
+            DataGate gate,
             Supplier<String> frontDoor,
             Set<String> defaultAcceptedRoles,
             Strategy strategy,
@@ -120,9 +124,10 @@ public final class LaunchPlan {
     /** Carries out the next part of the plan. */
     public Decision<Entry, Effect, Boolean> decide(DecisionBuilder builder) {
         List<OfferId> unused = new ArrayList<>();
+        DataLaunches data = new DataLaunches(builder);
         for (; next < offers.size() && !builder.isFull(); next++) {
             Offer offer = offers.get(next);
-            List<Call.Operation> operations = launch(builder, offer, assigned.get(next));
+            List<Call.Operation> operations = launch(builder, data, offer, assigned.get(next));
             if (operations.isEmpty()) {
                 unused.add(offer.id());
             } else {
@@ -142,6 +147,7 @@ public final class LaunchPlan {
             if (offers.get(0).isFor(id)) {
                 WaitingApp.of(
                                 core,
+                                context.gate(),
                                 id,
                                 context.defaultAcceptedRoles(),
                                 context.delayed(),
@@ -200,7 +206,8 @@ public final class LaunchPlan {
                 WaitingApp of = apps.get(instance.app());
                 if (of == null) {
                     instances.dropApp();
-                } else if (of.launches(core, instance)) {
+                } else if (of.launches(core, instance)
+                        && context.gate().obstacle(of.app(), instance).isEmpty()) {
                     resident = of.app().isResident();
                     candidates.add(new Candidate(of.app(), instance));
                     return new PendingInstance(of.requirements(), instance.index(), dataLocation(of.app(), instance));
@@ -282,7 +289,8 @@ public final class LaunchPlan {
     }
 
     /** The operations for one offer: reservations, a launch for each pod, and one for the tasks of all apps. */
-    private List<Call.Operation> launch(DecisionBuilder builder, Offer offer, List<Plan.Assignment> here) {
+    private List<Call.Operation> launch(
+            DecisionBuilder builder, DataLaunches data, Offer offer, List<Plan.Assignment> here) {
         List<Call.Operation> operations = new ArrayList<>(1);
         List<TaskInfo> tasks = new ArrayList<>(here.size());
         for (Plan.Assignment assignment : here) {
@@ -293,11 +301,12 @@ public final class LaunchPlan {
                             && core.definition(instance)
                                     .filter(candidate.app()::equals)
                                     .isPresent();
-            if (!unchanged
-                    || (candidate.app().isResident() && !builder.inPlace().mayStart(instance, offer.agentId()))) {
+            RunSpec app = candidate.app();
+            DataAccess access =
+                    unchanged ? data.admit(app, instance, offer.agentId()).orElse(null) : null;
+            if (access == null) {
                 continue;
             }
-            RunSpec app = candidate.app();
             Residence residence = residence(app, instance, offer, assignment.fit());
             operations.addAll(residence.conversions());
             TaskSpec spec = spec(app, instance, offer, assignment.fit(), residence);
@@ -308,13 +317,15 @@ public final class LaunchPlan {
                     id -> new TaskFactory(TaskTemplate.of(app), core.images().digests(app)));
             if (factory.isGroup()) {
                 List<TaskInfo> group = factory.group(instance, spec);
-                operations.add(new Call.Operation.LaunchGroup(group));
+                operations.add(new Call.Operation.LaunchGroup(IntStream.range(0, group.size())
+                        .mapToObj(i -> access.mount(group.get(i), app, i))
+                        .toList()));
                 run = run.with(group.stream()
                         .map(task -> PodTask.staging(task.name(), task.healthCheck() != null, builder.now()))
                         .toList());
             } else {
                 TaskInfo own = factory.task(spec);
-                tasks.add(instance.isPaused() ? TaskFactory.idle(own) : own);
+                tasks.add(instance.isPaused() ? TaskFactory.idle(own) : access.mount(own, app, 0));
             }
             launched(builder, app, instance, run);
             residence.volumes().forEach(volume -> recordVolume(builder, volume, instance, spec));
@@ -322,13 +333,14 @@ public final class LaunchPlan {
         if (!tasks.isEmpty()) {
             operations.add(new Call.Operation.Launch(tasks));
         }
+        operations.addAll(data.bookDisks(offer, here));
         return operations;
     }
 
     private Residence residence(RunSpec app, Instance instance, Offer offer, Match.Fit fit) {
         // Most instances of an app have equal resources and share one object.
         return app.isResident()
-                ? Residence.of(app, instance, volumes(instance), offer, fit)
+                ? Residence.of(app, instance, core.volumeTable().of(app.id(), instance.index()), offer, fit)
                 : Residence.none(
                         resources.merge(app.id(), fit.resources(), (known, one) -> known.equals(one) ? known : one));
     }
@@ -373,12 +385,6 @@ public final class LaunchPlan {
         context.metrics().count("scheduler.launches");
     }
 
-    private List<VolumeLocation> volumes(Instance instance) {
-        return core.volumes(instance.app()).stream()
-                .filter(volume -> volume.index() == instance.index())
-                .toList();
-    }
-
     private static void recordVolume(
             DecisionBuilder builder, PersistentVolume volume, Instance instance, TaskSpec spec) {
         builder.record(new Entry.VolumePut(new VolumeLocation(
@@ -390,7 +396,12 @@ public final class LaunchPlan {
                 spec.hostname(),
                 spec.ports(),
                 false,
-                Residence.disk(volume, spec.resources()))));
+                Residence.disk(volume, spec.resources()),
+                builder.core()
+                        .volumeTable()
+                        .get(volume.persistenceId())
+                        .map(VolumeLocation::life)
+                        .orElse(null))));
     }
 
     private boolean enforcesRole(RunSpec app) {

@@ -6,6 +6,7 @@ import io.slipway.placement.Constraints;
 import io.slipway.placement.Node;
 import io.slipway.placement.Requirements;
 import io.slipway.scheduler.deployment.KillOrder;
+import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -24,27 +25,32 @@ import java.util.stream.Stream;
  */
 public record WaitingApp(RunSpec app, Requirements requirements, List<Node> placed, boolean divided) {
     /**
-     * Empty if the app is in back-off, or was removed.
+     * Empty if the app is in back-off, cannot get to its data, or was removed.
      *
      * @param hosts of the agents that it could go to
      */
     public static Optional<WaitingApp> of(
             SchedulerCore core,
+            DataGate gate,
             PathId id,
             Set<String> defaultRoles,
             Predicate<RunSpec> delayed,
             Supplier<Stream<String>> hosts) {
-        return toLaunch(core, id, delayed).filter(delayed.negate()).map(app -> {
-            Requirements requirements = Requirements.of(app, defaultRoles);
-            List<Node> nodes = currentNodes(core, app);
-            return app.isResident() && UniqueHosts.applies(app, core.volumes(id), hosts)
-                    ? new WaitingApp(
-                            app,
-                            requirements.with(Constraints.OWN_HOST),
-                            UniqueHosts.taken(app, core.volumes(id), nodes),
-                            false)
-                    : new WaitingApp(app, requirements, nodes, core.split(id).isPresent());
-        });
+        return toLaunch(core, id, delayed)
+                .filter(delayed.negate())
+                .filter(app -> gate.access(app).isOpen())
+                .map(app -> {
+                    Requirements requirements = gate.access(app).restrict(Requirements.of(app, defaultRoles));
+                    List<Node> nodes = currentNodes(core, app);
+                    return app.isResident() && UniqueHosts.applies(app, core.volumes(id), hosts)
+                            ? new WaitingApp(
+                                    app,
+                                    requirements.with(Constraints.OWN_HOST),
+                                    UniqueHosts.taken(app, core.volumes(id), nodes),
+                                    false)
+                            : new WaitingApp(
+                                    app, requirements, nodes, core.split(id).isPresent());
+                });
     }
 
     /** Whether a waiting instance gets this version. */

@@ -18,6 +18,7 @@ import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
 import io.slipway.scheduler.state.SchedulerCore;
+import io.slipway.scheduler.volume.DataChecks;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,6 +92,7 @@ public final class Deployer {
         Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
         review(proposal.root(), options);
         builder.inPlace().check(proposal.changes());
+        new DataChecks(core, builder.data().users(), proposal.root()).check(proposal.changes(), options.review());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
         Deployment plan = Orphans.ending(plan(proposal, order), scope.orphans(), core);
         List<String> remarks = Remarks.on(scope.named(), proposal.index(), REMARKS_MAX);

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Decides requests that change groups. Throws {@link ApiError} to refuse one. */
 public final class GroupOperations {
@@ -61,6 +60,7 @@ public final class GroupOperations {
         Group group = core.root().group(id).orElseThrow(() -> ApiError.unknownGroup(id));
         Set<PathId> wiped = new HashSet<>();
         if (wipe) {
+            wiped.add(id);
             wiped.addAll(group.allApps().keySet());
             wiped.addAll(group.allPods().keySet());
         }
@@ -98,8 +98,10 @@ public final class GroupOperations {
                 || core.instances().byApp().keySet().stream().anyMatch(app -> app.isWithin(id))) {
             throw new ApiError(409, id + " still has apps or tasks; remove them, and wait until the tasks have ended");
         }
-        builder.destroy(
-                keptVolumes().filter(volume -> volume.app().isWithin(id)).toList());
+        builder.wipe(keptVolumes().filter(volume -> volume.app().isWithin(id)).toList(), Set.of(id));
+        keptVolumes()
+                .filter(volume -> volume.app().isWithin(id) && !isDeletable(volume))
+                .forEach(volume -> builder.record(new Entry.VolumeRemoved(volume.persistenceId())));
         return group.isEmpty()
                 ? builder.decide(core.root())
                 : replaceTree(core.root().withoutGroup(id, version));
@@ -108,14 +110,23 @@ public final class GroupOperations {
     /** @param volumes the apps and pods with persistent volumes, also deleted ones */
     public record GroupsWithVolumes(Group root, List<PathId> volumes) {}
 
-    /** The present state; a snapshot can lag, and has no volumes. */
+    /** The present state; a snapshot can lag. */
     public Decision<Entry, Effect, GroupsWithVolumes> groupsWithVolumes() {
         return Decision.reply(new GroupsWithVolumes(
-                core.root(), keptVolumes().map(VolumeLocation::app).distinct().toList()));
+                core.root(),
+                keptVolumes()
+                        .filter(GroupOperations::isDeletable)
+                        .map(VolumeLocation::app)
+                        .distinct()
+                        .toList()));
     }
 
     private Stream<VolumeLocation> keptVolumes() {
-        return StreamSupport.stream(core.volumes().spliterator(), false).filter(volume -> !volume.doomed());
+        return core.volumeTable().kept().stream();
+    }
+
+    private static boolean isDeletable(VolumeLocation volume) {
+        return !volume.isHostPath() && (volume.engine() == null || volume.name() != null);
     }
 
     /** For changes that need no deployment. */

@@ -38,7 +38,7 @@ public record Outlook(
                 core.root().version().plusMillis(1));
         Map<PathId, List<VolumeLocation>> volumes = StreamSupport.stream(
                         core.volumes().spliterator(), false)
-                .filter(volume -> !volume.doomed())
+                .filter(volume -> !volume.doomed() && volume.index() != VolumeLocation.NO_INSTANCE)
                 .collect(Collectors.groupingBy(VolumeLocation::app));
         return new Outlook(
                 proposal.root(), core.instances().byApp(), volumes, defaultRoles, strategy, core.frameworkId());

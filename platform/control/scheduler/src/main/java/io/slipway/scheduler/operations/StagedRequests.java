@@ -2,6 +2,7 @@ package io.slipway.scheduler.operations;
 
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseCheck;
@@ -60,6 +61,11 @@ final class StagedRequests {
                 throw ApiError.unprocessable(app.id() + " cannot run in two versions, because it has persistent volumes"
                         + " or is a single instance. Use the strategy rolling.");
             }
+            DataUse.of(app).exclusive().stream().findFirst().ifPresent(volume -> {
+                throw ApiError.unprocessable(
+                        app.id() + " cannot run in two versions, because both would write to " + volume
+                                + ". Use the strategy rolling, or set 'shared' of that volume if the program allows it.");
+            });
             core.deploymentOf(app.id())
                     .filter(other -> !Planner.onlyAutoscales(other))
                     .ifPresent(other -> {

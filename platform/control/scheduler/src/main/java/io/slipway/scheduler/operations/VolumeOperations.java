@@ -1,38 +1,37 @@
 package io.slipway.scheduler.operations;
 
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
-import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
-import io.slipway.placement.Constraints;
 import io.slipway.placement.Node;
-import io.slipway.placement.Relocation;
-import io.slipway.placement.Requirements;
 import io.slipway.placement.Strategy;
 import io.slipway.scheduler.decision.DecisionBuilder;
-import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.inplace.VolumeHolds;
+import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
-import io.slipway.scheduler.instance.VolumeNames;
 import io.slipway.scheduler.journal.Entry;
-import io.slipway.scheduler.launch.UniqueHosts;
 import io.slipway.scheduler.state.SchedulerCore;
+import io.slipway.scheduler.volume.Household;
+import io.slipway.scheduler.volume.NodeChoice;
+import io.slipway.scheduler.volume.VolumeNaming;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides about single persistent volumes. Throws {@link ApiError} if that is impossible; then nothing has changed. */
+/** Decides about single volumes. Throws {@link ApiError} if that is impossible; then nothing has changed. */
 public final class VolumeOperations {
     private final DecisionBuilder builder;
     private final SchedulerCore core;
+    private final VolumeUsers users;
     private final Set<String> defaultRoles;
     private final Strategy strategy;
 
@@ -40,6 +39,7 @@ public final class VolumeOperations {
     public VolumeOperations(DecisionBuilder builder, Set<String> defaultRoles, Strategy strategy) {
         this.builder = builder;
         this.core = builder.core();
+        this.users = builder.data().users();
         this.defaultRoles = defaultRoles;
         this.strategy = strategy;
     }
@@ -47,17 +47,24 @@ public final class VolumeOperations {
     /**
      * A volume on record.
      *
-     * @param app null if it was removed
+     * @param app null if it was removed, or the volume belongs to a group
      * @param sizeMb null if no definition has the volume
-     * @param wanted whether an instance has the volume, or is about to
-     * @param task null if none uses it
+     * @param wanted whether a task has the volume, or an instance is about to
+     * @param users the apps, pods and jobs whose definitions mount it
+     * @param tasks the ids of those that have it; one for each instance of a pod
      */
     public record Known(
             VolumeLocation location,
             @Nullable RunSpec app,
             @Nullable Long sizeMb,
             boolean wanted,
-            @Nullable String task) {}
+            List<RunSpec> users,
+            List<String> tasks) {
+        /** One of its tasks; null if none uses it. */
+        public @Nullable String task() {
+            return tasks.isEmpty() ? null : tasks.get(0);
+        }
+    }
 
     /** @param framework the scheduler's; empty before it has one */
     public record Inventory(String framework, List<Known> volumes) {}
@@ -70,155 +77,231 @@ public final class VolumeOperations {
         return new Inventory(framework == null ? "" : framework.value(), all);
     }
 
+    /** Names volumes, and puts data on record. */
+    public VolumeNaming naming() {
+        return new VolumeNaming(builder);
+    }
+
     private Known known(VolumeLocation volume) {
-        RunSpec app = core.runSpec(volume.app()).orElse(null);
-        Long size = Stream.ofNullable(app)
-                .flatMap(one -> one.persistentVolumes().stream())
-                .filter(one -> one.containerPath().equals(volume.containerPath()))
-                .map(Volume.Persistent::size)
-                .findFirst()
-                .orElse(null);
-        List<Instance> instances = instances(volume.app(), volume.index());
-        String task = instances.stream()
-                .filter(one -> one.run() != null
-                        && one.placed().volumes().stream()
-                                .anyMatch(own -> own.persistenceId().equals(volume.persistenceId())))
-                .map(one -> one.taskId().value())
-                .findFirst()
-                .orElse(null);
-        boolean coming = app != null
-                && volume.index() < app.instances()
-                && core.instances(app.id()).stream().filter(Instance::counts).count() < app.instances();
-        return new Known(volume, app, size, task != null || (size != null && (coming || !instances.isEmpty())), task);
+        boolean ofGroup = volume.index() == VolumeLocation.NO_INSTANCE && !volume.isHostPath();
+        Optional<RunSpec> app = ofGroup ? Optional.empty() : core.runSpec(volume.app());
+        List<RunSpec> all = users.of(volume);
+        Optional<Long> size = app.flatMap(own -> VolumeUsers.definedSize(own, volume))
+                .or(() -> Optional.of(volume.sizeMb()).filter(mb -> mb > 0))
+                .or(() -> all.stream()
+                        .flatMap(user -> volume.names().stream()
+                                .flatMap(name -> Stream.ofNullable(
+                                        DataUse.of(user).named().get(name))))
+                        .max(Long::compare));
+        List<String> tasks = Stream.concat(
+                        users.running(volume).stream().map(one -> one.taskId().value()), jobTasks(volume))
+                .toList();
+        return new Known(
+                volume,
+                app.orElse(null),
+                size.orElse(null),
+                !tasks.isEmpty() || users.definitions(volume).stream().anyMatch(user -> wants(user, volume)),
+                all,
+                tasks);
     }
 
-    private List<Instance> instances(PathId app, int index) {
-        return core.instances(app).stream().filter(one -> one.index() == index).toList();
-    }
-
-    /** All volumes of the instance that has this one. */
-    public List<VolumeLocation> together(VolumeLocation volume) {
-        List<VolumeLocation> all = volumes(volume.app(), volume.index());
-        if (!ids(all).contains(volume.persistenceId())) {
-            throw new ApiError(409, "volume " + volume.persistenceId() + " was removed meanwhile");
+    private boolean wants(RunSpec app, VolumeLocation volume) {
+        if (VolumeUsers.definedSize(app, volume).isEmpty()) {
+            return app.instances() > 0
+                    && (volume.name() != null
+                            || core.volumeTable().hostPaths(app.id()).stream()
+                                    .anyMatch(seat -> seat.agentId().equals(volume.agentId())));
         }
-        return all;
+        List<Instance> all = core.instances(app.id());
+        return all.stream().anyMatch(one -> one.index() == volume.index())
+                || (volume.index() < app.instances()
+                        && all.stream().filter(Instance::counts).count() < app.instances());
     }
 
-    private List<VolumeLocation> volumes(PathId app, int index) {
-        return core.volumes(app).stream().filter(one -> one.index() == index).toList();
+    private Stream<String> jobTasks(VolumeLocation volume) {
+        return users.jobs(volume).stream().flatMap(job -> job.tasks().stream());
     }
 
-    private static Set<String> ids(List<VolumeLocation> volumes) {
-        return volumes.stream().map(VolumeLocation::persistenceId).collect(Collectors.toSet());
+    private VolumeLocation present(VolumeLocation volume) {
+        return core.volumeTable()
+                .get(volume.persistenceId())
+                .orElseThrow(() -> new ApiError(409, "volume " + volume.persistenceId() + " was removed meanwhile"));
     }
 
-    /** The hold for the instance of a volume, which {@link #stop} puts in force. */
+    /** All volumes that have to move with this one, itself included. */
+    public List<VolumeLocation> together(VolumeLocation volume) {
+        return Household.of(core, users, present(volume)).volumes().values().stream()
+                .filter(one -> one.agentId().equals(volume.agentId()))
+                .toList();
+    }
+
+    /** The hold for the users of a volume, which {@link #stop} puts in force. */
     public VolumeHolds.Hold holdFor(VolumeLocation volume, String reason) {
-        return new VolumeHolds.Hold(volume.app(), volume.index(), ids(together(volume)), reason);
+        return holdFor(List.of(present(volume)), reason);
     }
 
-    /** Kills the instance's task, and launches none until the hold is released. Returns whether there was one. */
+    /** The same for several volumes. */
+    public VolumeHolds.Hold holdFor(List<VolumeLocation> volumes, String reason) {
+        return new VolumeHolds.Hold(
+                volumes.get(0).app(),
+                volumes.get(0).index(),
+                volumes.stream().map(VolumeLocation::persistenceId).collect(Collectors.toSet()),
+                reason);
+    }
+
+    /** Kills the tasks that have these volumes, and launches none until the release. Returns whether there were any. */
     public boolean stop(VolumeHolds.Hold hold) {
         List<Instance> running = running(hold);
-        builder.inPlace().holds().add(hold);
+        builder.data().holds().add(hold, users::jobsSettled);
         running.stream().filter(one -> !one.isToBeKilled()).forEach(one -> builder.restart(one, hold.reason()));
         return !running.isEmpty();
     }
 
-    private List<Instance> running(VolumeHolds.Hold hold) {
-        List<Instance> running = instances(hold.app(), hold.index()).stream()
-                .filter(one -> one.run() != null)
+    private List<VolumeLocation> volumes(VolumeHolds.Hold hold) {
+        return hold.volumes().stream()
+                .sorted()
+                .map(id -> core.volumeTable().get(id).orElseThrow(() -> changed(hold)))
                 .toList();
-        if (running.stream().anyMatch(one -> one.condition().isUnreachable())) {
-            throw new ApiError(
-                    409,
-                    "instance " + hold.index() + " of " + hold.app()
-                            + " is unreachable; try again when its node is back");
-        }
+    }
+
+    private static ApiError changed(VolumeHolds.Hold hold) {
+        return new ApiError(409, "the volumes of " + hold.app() + " have changed meanwhile");
+    }
+
+    /** The run of a job is never killed for this, because it may not be repeated. */
+    private List<Instance> running(VolumeHolds.Hold hold) {
+        volumes(hold).stream().flatMap(this::jobTasks).findFirst().ifPresent(task -> {
+            throw new ApiError(409, "the task " + task + " of a job uses it; try again when that run has ended");
+        });
+        List<Instance> running = volumes(hold).stream()
+                .flatMap(one -> users.running(one).stream())
+                .distinct()
+                .toList();
+        running.stream()
+                .filter(one -> one.condition().isUnreachable())
+                .findFirst()
+                .ifPresent(one -> {
+                    throw new ApiError(
+                            409,
+                            "instance " + one.index() + " of " + one.app()
+                                    + " is unreachable; try again when its node is back");
+                });
         return running;
     }
 
-    /** Whether the instance has no task. Fails if the hold has not lasted, or the instance has other volumes now. */
+    /** Whether no task has the volumes. Fails if the hold has not lasted, or one of them is gone. */
     public boolean isStopped(VolumeHolds.Hold hold) {
-        if (!builder.inPlace().holds().has(hold)) {
+        if (!builder.data().holds().has(hold)) {
             throw new ApiError(409, "another master has led meanwhile");
         }
-        if (!ids(volumes(hold.app(), hold.index())).equals(hold.volumes())) {
-            throw new ApiError(409, "the volumes of " + hold.app() + " have changed meanwhile");
-        }
-        return running(hold).isEmpty();
+        return builder.data().holds().isSettled(hold) && running(hold).isEmpty();
     }
 
-    /** Whether stopping the instance of a volume would take a second node from a service with plans. */
+    /** Whether stopping the users of a volume would take a second node from a service with plans. */
     public boolean endangersService(VolumeLocation volume) {
-        return core.runSpec(volume.app())
-                .filter(ServiceLabels::isUpdatedByPlan)
-                .filter(app ->
-                        instances(app.id(), volume.index()).stream().anyMatch(one -> Serving.isServing(app, one)))
-                .filter(app -> core.instances(app.id()).stream()
-                        .anyMatch(one -> one.isToBeKilled() || !Serving.isServing(app, one)))
-                .isPresent();
+        return users.running(volume).stream()
+                .anyMatch(user -> core.runSpec(user.app())
+                        .filter(app -> ServiceLabels.isUpdatedByPlan(app) && Serving.isServing(app, user))
+                        .filter(app -> core.instances(app.id()).stream()
+                                .anyMatch(one -> one.isToBeKilled() || !Serving.isServing(app, one)))
+                        .isPresent());
     }
 
     /**
-     * Where the volumes of one instance would be on one of these nodes, in their order. They get new ids, so that no
-     * call to destroy one copy can hit the other.
+     * Where copies of these volumes would be on one of the nodes, in their order. A lost volume joins those of its
+     * users that exist.
      */
     public List<VolumeLocation> relocate(List<VolumeLocation> volumes, Fleet fleet, List<Node> among, String unique) {
-        VolumeLocation first = volumes.get(0);
-        RunSpec app = core.runSpec(first.app())
-                .filter(RunSpec::isResident)
-                .orElseThrow(() -> new ApiError(
-                        409,
-                        first.app()
-                                + " has no definition with volumes, which says where they fit; create it again first"));
-        List<VolumeLocation> all = core.volumes(app.id());
-        Requirements wanted = Requirements.of(app, defaultRoles);
-        if (UniqueHosts.applies(app, all, () -> fleet.agents().stream().map(Fleet.Member::hostname))) {
-            wanted = wanted.with(Constraints.OWN_HOST);
-        }
-        List<Node> siblings = UniqueHosts.taken(
-                app,
-                all.stream().filter(one -> one.index() != first.index()).toList(),
-                KillOrder.nodes(core.instances(app.id()).stream()
-                        .filter(one -> one.isActive() && one.index() != first.index())
-                        .toList()));
-        Relocation found = Relocation.find(wanted, fleet, strategy, siblings, among);
-        List<Integer> ports = found.hasFree(first.ports()) ? first.ports() : List.of();
-        return volumes.stream()
-                .map(one -> new VolumeLocation(
-                        VolumeNames.id(one.app(), one.containerPath(), one.index(), unique),
-                        one.app(),
-                        one.index(),
-                        one.containerPath(),
-                        found.node().agentId(),
-                        found.node().hostname(),
-                        ports,
-                        false,
-                        found.disks().get(one.containerPath())))
+        volumes.forEach(this::requireMovable);
+        volumes.stream()
+                .filter(one -> !one.lost())
+                .flatMap(one -> users.definitions(one).stream())
+                .filter(user -> !ServiceLabels.isUpdatedByPlan(user)
+                        && !DataUse.leftByMove(user).isEmpty())
+                .findFirst()
+                .ifPresent(user -> {
+                    throw new ApiError(
+                            409,
+                            user.id() + " also writes to " + String.join(", ", DataUse.leftByMove(user))
+                                    + " of its node, which is not moved; if it can do without that, give it 'movable: true'");
+                });
+        Household household = Household.of(core, users, volumes.get(0));
+        Optional<VolumeLocation> anchor =
+                household.anchor().filter(any -> volumes.get(0).lost());
+        List<Node> nodes = among.stream()
+                .filter(node -> anchor.isEmpty() || anchor.get().agentId().equals(node.agentId()))
                 .toList();
+        if (nodes.isEmpty() && anchor.isPresent()) {
+            throw new ApiError(
+                    409,
+                    "it has to be on " + anchor.get().hostname() + ", because its users also mount "
+                            + anchor.get().title());
+        }
+        return new NodeChoice(core, fleet, defaultRoles, strategy).relocate(household, volumes, nodes, unique);
     }
 
-    /** Gives a stopped instance these copies in place of its volumes, whose folders stay. */
+    /** Returns the volume if its users would find its data in another folder. */
+    public VolumeLocation requireMovable(VolumeLocation volume) {
+        String engine = volume.engine();
+        for (RunSpec user : users.definitions(volume)) {
+            if (engine != null && DataUse.of(user).engineVolumes().contains(engine)) {
+                throw new ApiError(
+                        409,
+                        user.id() + " mounts the engine's volume " + engine
+                                + ", and would not follow the data. Deploy its Compose file again; or give"
+                                + " the volume a name with 'slipway volume rename', and mount it as 'named'");
+            }
+        }
+        return volume;
+    }
+
+    /** Gives the stopped users these copies in place of the held volumes, whose folders stay. */
     public List<VolumeLocation> exchange(VolumeHolds.Hold hold, List<VolumeLocation> copies) {
         if (!isStopped(hold)) {
-            throw new ApiError(409, "instance " + hold.index() + " of " + hold.app() + " has started meanwhile");
+            throw new ApiError(409, "an instance of " + hold.app() + " has started meanwhile");
         }
-        copies.forEach(copy -> builder.record(new Entry.VolumePut(copy)));
-        hold.volumes().forEach(id -> builder.record(new Entry.VolumeRemoved(id)));
+        List<VolumeLocation> old = volumes(hold);
+        old.forEach(this::requireMovable);
+        boolean leaves =
+                !old.get(0).lost() && !old.get(0).agentId().equals(copies.get(0).agentId());
+        if (!names(old).equals(names(copies)) || (leaves && !old.containsAll(together(old.get(0))))) {
+            throw changed(hold);
+        }
+        copies.forEach(
+                copy -> builder.record(new Entry.VolumePut(builder.data().recordsLives() ? copy : copy.with(null))));
+        old.forEach(one -> builder.record(new Entry.VolumeRemoved(one.persistenceId())));
         return copies;
     }
 
-    /** Destroys a volume that no instance has. */
+    private static Set<List<String>> names(List<VolumeLocation> volumes) {
+        return volumes.stream().map(VolumeLocation::names).collect(Collectors.toSet());
+    }
+
+    /** Destroys a volume that nobody has, or gives up a lost one or the record of a host path. */
     public VolumeLocation remove(VolumeLocation volume) {
-        if (known(volume).wanted()) {
+        Known known = known(present(volume));
+        if (!known.location().lost() && (volume.isHostPath() ? !known.tasks().isEmpty() : known.wanted())) {
+            String who = volume.name() == null && volume.index() >= 0
+                    ? "instance " + volume.index() + " of " + volume.app()
+                    : known.users().stream()
+                            .map(user -> user.id().toString())
+                            .reduce((one, other) -> one + ", " + other)
+                            .orElse("task " + known.task());
             throw new ApiError(
                     409,
-                    "volume " + volume.persistenceId() + " is in use by instance " + volume.index() + " of "
-                            + volume.app() + "; scale that down or remove it first");
+                    "volume " + volume.persistenceId() + " is in use by " + who
+                            + "; scale that down or remove it first");
         }
-        builder.destroy(List.of(volume));
+        builder.destroy(List.of(known.location()));
+        return volume;
+    }
+
+    /** Lets the users of a volume whose folder is missing start with a new one. Should the folder return, it stays. */
+    public VolumeLocation forget(VolumeLocation volume) {
+        users.running(present(volume)).stream()
+                .filter(one -> !one.isToBeKilled())
+                .forEach(one -> builder.restart(one, "its volume was given up"));
+        builder.record(new Entry.VolumeRemoved(volume.persistenceId()));
         return volume;
     }
 }

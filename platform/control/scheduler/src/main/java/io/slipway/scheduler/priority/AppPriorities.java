@@ -13,6 +13,7 @@ import io.slipway.placement.Demands;
 import io.slipway.replication.Decision;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  */
 public final class AppPriorities implements PriorityReporter.Source {
     private final SchedulerCore core;
+    private final DataGate gate;
     private final Set<String> defaultRoles;
     private final Predicate<RunSpec> delayed;
     private final PriorityReporter reporter;
@@ -55,10 +57,12 @@ public final class AppPriorities implements PriorityReporter.Source {
      */
     public AppPriorities(
             SchedulerCore core,
+            DataGate gate,
             Set<String> defaultRoles,
             Predicate<RunSpec> delayed,
             Function<PriorityReporter.Source, PriorityReporter> reporter) {
         this.core = core;
+        this.gate = gate;
         this.defaultRoles = defaultRoles;
         this.delayed = delayed;
         this.reporter = reporter.apply(this);
@@ -131,7 +135,7 @@ public final class AppPriorities implements PriorityReporter.Source {
         Supplier<Stream<String>> hosts = () ->
                 fleet.get().stream().flatMap(known -> known.agents().stream()).map(Fleet.Member::hostname);
         for (PathId id : new TreeSet<>(core.instances().waitingApps())) {
-            WaitingApp.of(core, id, defaultRoles, delayed, hosts).ifPresent(waiting -> {
+            WaitingApp.of(core, gate, id, defaultRoles, delayed, hosts).ifPresent(waiting -> {
                 if (waiting.app().scheduling().preempts()) {
                     demand(waiting, fleet).ifPresent(demands::add);
                 } else {

@@ -2,11 +2,13 @@ package io.slipway.scheduler.reconcile;
 
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.UnreachableStrategy;
+import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.decision.ApiEvents;
@@ -20,6 +22,8 @@ import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.everynode.NodePlan;
 import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.inplace.HostSeats;
+import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
@@ -188,9 +192,13 @@ public final class DeploymentReconciler {
         }
     }
 
-    /** An orphan may have volumes although the present definition has none. */
-    private static Goal leavingGoal(RunSpec app, Instance instance) {
-        return app.isResident() || instance.isOrphan() ? Goal.STOPPED : Goal.DECOMMISSIONED;
+    /** An earlier definition may have had volumes although the present one has none. */
+    private Goal leavingGoal(RunSpec app, Instance instance) {
+        return app.isResident()
+                        || instance.isOrphan()
+                        || !core.volumes(app.id()).isEmpty()
+                ? Goal.STOPPED
+                : Goal.DECOMMISSIONED;
     }
 
     /** Starts or stops instances until the app has its configured number. */
@@ -203,7 +211,7 @@ public final class DeploymentReconciler {
         if (app.isPresent()) {
             // Instances with persistent volumes cannot move to another agent.
             if (!app.get().isResident() && core.instances().counts(id).moving() > 0) {
-                replace(app.get(), Set.of(), Instance::isMoving);
+                leaveDrained(app.get());
             } else {
                 scale(app.get(), Set.of());
             }
@@ -214,6 +222,28 @@ public final class DeploymentReconciler {
             if (instance.goal().stays() && !spared && !builder.isFull()) {
                 builder.dismiss(instance, Goal.STOPPED, "its app no longer exists");
             }
+        }
+    }
+
+    /**
+     * Replaces the instances on drained agents, unless their data is there. Those run until the master stops the first.
+     * Then the others follow, because it would wait for a replacement that cannot start.
+     */
+    private void leaveDrained(RunSpec app) {
+        DataAccess data = builder.data().access(app);
+        if (DataUse.of(app).named().isEmpty()
+                && new HostSeats(core, app).vacant().isEmpty()) {
+            replace(app, Set.of(), Instance::isMoving);
+            return;
+        }
+        int before = builder.size();
+        scale(app, Set.of());
+        if (builder.size() == before && core.instances().counts(app.id()).waiting() > 0) {
+            core.instances(app.id()).stream()
+                    .filter(one -> one.isMoving()
+                            && !one.isToBeKilled()
+                            && data.allows(one.placed().agentId()))
+                    .forEach(one -> builder.restart(one, "its agent is being drained"));
         }
     }
 
@@ -401,7 +431,7 @@ public final class DeploymentReconciler {
             return false;
         }
         if (wipe) {
-            builder.destroy(core.volumes(id));
+            builder.wipe(core.volumes(id), Set.of(id));
         }
         builder.publish(new ApiEvent.AppTerminated(id, now));
         return true;
@@ -460,7 +490,10 @@ public final class DeploymentReconciler {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
             if (app.isResident() && surplus-- <= 0) {
                 down |= restart(app, instance, down && serving.contains(instance.id()), reason);
-            } else {
+            } else if (!InPlaceChanges.keepsNodeAlone(app)
+                    || app.instances() == 0
+                    || instance.isMoving()
+                    || builder.inPlace().obstacle(app, instance).isEmpty()) {
                 dismiss(app, instance, reason);
             }
         }

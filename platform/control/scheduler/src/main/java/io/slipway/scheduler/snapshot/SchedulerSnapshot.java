@@ -25,6 +25,7 @@ import io.slipway.scheduler.group.GroupHistory;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.offers.OfferStats;
 import io.slipway.scheduler.offers.WithheldOffers;
 import io.slipway.scheduler.release.Release;
@@ -61,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the current time, for durations in views
  */
 public record SchedulerSnapshot(
+        List<VolumeLocation> volumes,
         Instant takenAt,
         List<Group> trees,
         PersistentMap<PathId, List<RunSpec>> versions,
@@ -88,6 +90,7 @@ public record SchedulerSnapshot(
             SchedulerGateway master,
             Clock clock) {
         return new SchedulerSnapshot(
+                core.volumeTable().kept(),
                 clock.now(),
                 core.trees().trees(),
                 core.trees().versions(),
@@ -124,6 +127,7 @@ public record SchedulerSnapshot(
                     }
                 };
         return new SchedulerSnapshot(
+                volumes.stream().filter(one -> seen.test(one.app())).toList(),
                 takenAt,
                 ownTrees,
                 only(versions, seen),

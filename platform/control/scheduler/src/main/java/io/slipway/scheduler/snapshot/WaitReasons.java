@@ -56,7 +56,9 @@ final class WaitReasons {
             OfferStats stats,
             WithheldOffers withheld,
             Instant now) {
-        if (Duration.between(stats.since(), now).compareTo(FIRST_OFFER_WITHIN) < 0 && stats.processed() == 0) {
+        if (Duration.between(stats.since(), now).compareTo(FIRST_OFFER_WITHIN) < 0
+                && stats.processed() == 0
+                && fullNodes.isEmpty()) {
             return List.of("waiting for offers, which were requested just now");
         }
         List<String> sentences = new ArrayList<>(withheld.sentences(app));

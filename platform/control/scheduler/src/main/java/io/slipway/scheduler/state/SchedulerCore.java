@@ -5,6 +5,7 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.Core;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.scheduler.deployment.Answered;
@@ -65,6 +66,7 @@ public final class SchedulerCore implements Core<Entry> {
 
     private PersistentMap<PathId, List<Failure>> failures = PersistentMap.of();
     private final VolumeTable volumes = new VolumeTable();
+    private final Map<TaskId, Entry.WriterAbandoned> writers = new LinkedHashMap<>();
     private final PinnedImages images = new PinnedImages();
     private final ReleaseTable releases = new ReleaseTable();
     private @Nullable FrameworkId frameworkId;
@@ -101,6 +103,10 @@ public final class SchedulerCore implements Core<Entry> {
             volumes.put(put.volume());
         } else if (entry instanceof Entry.VolumeRemoved removed) {
             volumes.remove(removed.persistenceId());
+        } else if (entry instanceof Entry.WriterAbandoned writer) {
+            writers.put(writer.task(), writer);
+        } else if (entry instanceof Entry.WriterEnded ended) {
+            writers.remove(ended.task());
         } else if (entry instanceof Entry.FrameworkIdChanged known) {
             frameworkId = known.id();
         } else if (entry instanceof Entry.ReleaseStarted started) {
@@ -251,6 +257,7 @@ public final class SchedulerCore implements Core<Entry> {
         rest.add(new Entry.FrameworkIdChanged(frameworkId));
         deployments.values().forEach(deployment -> rest.add(new Entry.DeploymentPut(deployment)));
         rest.addAll(images.all());
+        rest.addAll(writers.values());
         volumes.all().forEach(volume -> rest.add(new Entry.VolumePut(volume)));
         failures.values().forEach(list -> reversed(list).forEach(one -> rest.add(new Entry.TaskFailed(one))));
         releases.all().forEach(release -> rest.add(new Entry.ReleasePut(release))); // last: they include the failures
@@ -282,6 +289,7 @@ public final class SchedulerCore implements Core<Entry> {
         answered.clear();
         failures = PersistentMap.of();
         volumes.clear();
+        writers.clear();
         releases.clear();
         images.clear();
         frameworkId = null;
@@ -420,6 +428,16 @@ public final class SchedulerCore implements Core<Entry> {
     /** The volumes of an app, without those to be destroyed. */
     public List<VolumeLocation> volumes(PathId app) {
         return volumes.of(app);
+    }
+
+    /** For other look-ups of volumes. */
+    public VolumeTable volumeTable() {
+        return volumes;
+    }
+
+    /** The tasks on unreachable agents that no instance has any more, and that may still write to volumes. */
+    public Collection<Entry.WriterAbandoned> abandonedWriters() {
+        return Collections.unmodifiableCollection(writers.values());
     }
 
     /** The images that versions have run. */

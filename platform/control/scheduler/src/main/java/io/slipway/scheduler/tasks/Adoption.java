@@ -6,9 +6,12 @@ import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.placement.Node;
 import io.slipway.replication.Decision;
+import io.slipway.resources.Attributes;
 import io.slipway.scheduler.app.Versions;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
@@ -21,6 +24,7 @@ import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeTable;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.FoundInstance;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -35,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Brings the instances and volumes of one app from a backup up to what really runs. It kills nothing and destroys no
@@ -73,11 +78,42 @@ public final class Adoption {
             notes.addAll(adoption.notes);
             count += adoption.adopted.size();
         }
+        keepNamedVolumes(builder, survivors);
         if (!grown.isEmpty()) {
             scaleUp(builder, grown);
         }
         notes.add(0, "Running instances of apps and pods that were adopted: " + count + ".");
         return builder.decide(notes);
+    }
+
+    /** Tasks show where the volumes are that were created, named or moved after the backup. */
+    private static void keepNamedVolumes(DecisionBuilder builder, Survivors survivors) {
+        VolumeTable table = builder.core().volumeTable();
+        for (FromAgent.RunningTask running : survivors.of(builder.core().frameworkId())) {
+            Node node = new Node(
+                    running.task().agentId(), survivors.agentOf(running.task()).hostname(), Attributes.NONE);
+            for (ContainerInfo.Source.Named mount : running.task().namedVolumes()) {
+                Optional<VolumeLocation> old = table.named(mount.name());
+                if (running.latest().state().terminal()
+                        || !builder.data().recordsLives()
+                        || old.filter(one -> one.persistenceId().equals(mount.id()))
+                                .isPresent()) {
+                    continue;
+                }
+                old.ifPresent(one -> builder.record(new Entry.VolumeRemoved(one.persistenceId())));
+                VolumeLocation now = table.get(mount.id())
+                        .or(() -> old.filter(any -> mount.engine() == null)
+                                .map(one -> one.copiedTo(mount.id(), node, List.of(), mount.disk())))
+                        .or(() -> VolumeLocation.ofFolder(mount.id(), node, mount.disk(), mount.engine()))
+                        .orElse(null);
+                if (now != null) {
+                    builder.record(
+                            new Entry.VolumePut(now.named(Stream.concat(Stream.of(mount.name()), now.names().stream())
+                                    .distinct()
+                                    .toList())));
+                }
+            }
+        }
     }
 
     /** Needs no deployment, because the instances run. One from the backup must not scale them down again. */
@@ -209,7 +245,14 @@ public final class Adoption {
                 builder.record(new Entry.VolumeRemoved(old.persistenceId()));
             }
         }
-        volumes.forEach(volume -> builder.record(new Entry.VolumePut(volume)));
+        for (VolumeLocation volume : volumes) {
+            builder.record(new Entry.VolumePut(core.volumeTable().of(id, volume.index()).stream()
+                    .filter(old -> old.containerPath().equals(volume.containerPath())
+                            && builder.data().recordsLives())
+                    .findFirst()
+                    .map(old -> old.copiedTo(volume.persistenceId(), volume.node(), volume.ports(), volume.disk()))
+                    .orElse(volume)));
+        }
     }
 
     /** Tasks that ended long ago are no failures now, and must not outlast adopted ones when the app is scaled. */

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.tasks;
 
+import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
@@ -11,12 +12,15 @@ import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.StreamSupport;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Detects agents that were permanently removed; their tasks and persistent volumes are lost. Mesos answers this only
@@ -79,15 +83,42 @@ public final class GoneAgents {
         return gone && !status.taskId().equals(QUESTION) ? status.withState(TaskState.TASK_GONE) : status;
     }
 
-    /** Removes the agent's volumes, so that their instances can start on other agents with new volumes. */
-    static void removeVolumes(DecisionBuilder builder, AgentId agent) {
-        List<VolumeLocation> lost = StreamSupport.stream(
-                        builder.core().volumes().spliterator(), false)
-                .filter(volume -> volume.agentId().equals(agent))
-                .toList();
-        lost.forEach(volume -> builder.record(new Entry.VolumeRemoved(volume.persistenceId())));
-        if (!lost.isEmpty()) {
-            builder.reportLost(agent, lost);
+    /**
+     * Marks the volumes of these agents as lost, so that their users wait for a person. A node of a replicated service
+     * gets new ones at once if another node of it still has its data.
+     */
+    static void loseVolumes(DecisionBuilder builder, Set<AgentId> gone) {
+        Map<AgentId, List<VolumeLocation>> lost = new TreeMap<>();
+        for (VolumeLocation volume : builder.core().volumes()) {
+            if (gone.contains(volume.agentId()) && !volume.lost()) {
+                boolean stays =
+                        !volume.doomed() && builder.data().recordsLives() && !isReplicated(builder, volume, gone);
+                builder.record(
+                        stays ? new Entry.VolumePut(volume.asLost()) : new Entry.VolumeRemoved(volume.persistenceId()));
+                lost.computeIfAbsent(volume.agentId(), any -> new ArrayList<>()).add(volume);
+            }
         }
+        lost.forEach(builder::reportLost);
+        endWriters(builder, writer -> gone.contains(writer.agent()));
+    }
+
+    private static boolean isReplicated(DecisionBuilder builder, VolumeLocation volume, Set<AgentId> gone) {
+        return volume.index() != VolumeLocation.NO_INSTANCE
+                && builder.core()
+                        .runSpec(volume.app())
+                        .filter(ServiceLabels::isUpdatedByPlan)
+                        .filter(app -> builder.core().volumes(app.id()).stream()
+                                .anyMatch(other -> other.index() < app.instances()
+                                        && !other.lost()
+                                        && !gone.contains(other.agentId())
+                                        && builder.data().isConnected(other.agentId())))
+                        .isPresent();
+    }
+
+    /** Records that these abandoned writers have ended. */
+    static void endWriters(DecisionBuilder builder, Predicate<Entry.WriterAbandoned> ended) {
+        builder.core().abandonedWriters().stream()
+                .filter(ended)
+                .forEach(writer -> builder.record(new Entry.WriterEnded(writer.task())));
     }
 }

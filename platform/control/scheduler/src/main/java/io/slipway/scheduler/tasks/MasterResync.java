@@ -103,6 +103,10 @@ public final class MasterResync {
                     .forEach(task ->
                             kills.add(new Call.Kill(task, instance.placed().agentId(), null)));
         }
+        // The answer tells that such a task has ended, or has it killed.
+        core.abandonedWriters()
+                .forEach(writer ->
+                        kills.add(new Call.Reconcile(List.of(new Call.TaskRef(writer.task(), writer.agent())))));
         if (!kills.isEmpty()) {
             repeatedKills = send(kills);
         }

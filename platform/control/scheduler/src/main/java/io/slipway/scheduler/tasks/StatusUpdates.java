@@ -171,11 +171,8 @@ public final class StatusUpdates {
                         currentTask(builder, instance, run, GoneAgents.taskStatus(instance, answer, builder.now()));
             }
         }
-        agents.forEach((agent, answer) -> {
-            if (GoneAgents.isGone(answer)) {
-                GoneAgents.removeVolumes(builder, agent);
-            }
-        });
+        agents.values().removeIf(answer -> !GoneAgents.isGone(answer));
+        GoneAgents.loseVolumes(builder, agents.keySet());
     }
 
     private static void acknowledge(DecisionBuilder builder, Optional<Instance> known, TaskStatus status) {
@@ -201,6 +198,7 @@ public final class StatusUpdates {
             }
             return;
         }
+        GoneAgents.endWriters(builder, writer -> writer.task().equals(status.taskId()));
         addCause(builder, ref, status);
         ref.filter(found -> builder.core().instances().get(found.instance()).isEmpty())
                 .ifPresent(found -> builder.publish(new ApiEvent.UnknownInstanceTerminated(

@@ -41,6 +41,7 @@ class EndpointViewsTest {
 
     private static SchedulerSnapshot snapshot(Group root, PersistentMap<PathId, List<Instance>> instances) {
         return new SchedulerSnapshot(
+                List.of(),
                 NOW,
                 List.of(root),
                 PersistentMap.of(),

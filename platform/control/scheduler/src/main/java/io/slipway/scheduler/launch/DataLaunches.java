@@ -1,0 +1,105 @@
+package io.slipway.scheduler.launch;
+
+import io.slipway.marathonapi.DataUse;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Conversion;
+import io.slipway.mesosapi.Offer;
+import io.slipway.placement.DataAccess;
+import io.slipway.placement.Plan;
+import io.slipway.resources.Resources;
+import io.slipway.resources.Traits;
+import io.slipway.scheduler.decision.DecisionBuilder;
+import io.slipway.scheduler.inplace.DataGate;
+import io.slipway.scheduler.inplace.HostSeats;
+import io.slipway.scheduler.instance.Claims;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Asks the {@link DataGate} again when planned launches are decided, because volumes may have changed since the plan.
+ * It also remembers the launches of this decision, which the core does not show yet. One object serves one decision.
+ */
+final class DataLaunches {
+    private final DecisionBuilder builder;
+    private final SchedulerCore core;
+    private final Map<PathId, DataAccess> access = new HashMap<>();
+    private final Map<PathId, HostSeats> seats = new HashMap<>();
+    private final Set<String> written = new HashSet<>();
+    private final Set<String> unbooked = new TreeSet<>();
+
+    DataLaunches(DecisionBuilder builder) {
+        this.builder = builder;
+        this.core = builder.core();
+    }
+
+    /** Counts the launch, or returns empty if it must not happen. */
+    Optional<DataAccess> admit(RunSpec app, Instance instance, AgentId agent) {
+        if (!app.isResident() && DataUse.of(app).equals(DataUse.NONE)) {
+            return Optional.of(DataAccess.FREE);
+        }
+        DataGate gate = builder.data();
+        DataAccess found = access.computeIfAbsent(app.id(), id -> gate.access(app));
+        List<String> alone = gate.wouldWriteAlone(app, instance);
+        boolean moved = app.isResident()
+                && core.volumeTable().of(app.id(), instance.index()).stream()
+                        .anyMatch(own -> !own.agentId().equals(agent));
+        if (moved
+                || !found.allows(agent)
+                || gate.obstacle(app, instance).isPresent()
+                || !Collections.disjoint(written, alone)
+                || !seats.computeIfAbsent(app.id(), id -> new HostSeats(core, app))
+                        .take(agent)) {
+            return Optional.empty();
+        }
+        written.addAll(alone);
+        found.volumes().values().forEach(volume -> unbooked.add(volume.id()));
+        return Optional.of(found);
+    }
+
+    /**
+     * Claims disk for the named volumes of the launches on one offer, so that it counts for placement and quotas. A
+     * volume for which none is left gets it at a later launch: its users must not stay down for that.
+     */
+    List<Conversion> bookDisks(Offer offer, List<Plan.Assignment> assigned) {
+        List<VolumeLocation> volumes = unbooked.stream()
+                .flatMap(id -> core.volumeTable().get(id).stream())
+                .filter(one -> one.index() == VolumeLocation.NO_INSTANCE
+                        && one.sizeMb() > 0
+                        && !offer.claimedVolumes().contains(Claims.booking(one)))
+                .toList();
+        unbooked.clear();
+        if (volumes.isEmpty()) {
+            return List.of();
+        }
+        builder.send(Claims.needed(core.volumes(), core::runSpec, core::instances)); // else the master ends new claims
+        Resources left =
+                assigned.stream().map(one -> one.fit().resources()).reduce(offer.resources(), Resources::without);
+        List<Conversion> steps = new ArrayList<>();
+        for (VolumeLocation volume : volumes) {
+            String id = Claims.booking(volume);
+            Resources disk = Resources.scalar(Resources.DISK, (double) volume.sizeMb());
+            if (left.contains(disk)) {
+                left = left.minus(disk);
+                Traits claimed = Traits.NONE.withClaim(
+                        new Traits.Claim(offer.frameworkId().value(), offer.role(), id));
+                steps.add(new Conversion(Conversion.Type.RESERVE, disk.map(one -> one.with(claimed))));
+                steps.add(new Conversion(
+                        Conversion.Type.CREATE,
+                        disk.map(one -> one.with(claimed.withVolume(new Traits.Volume(id, "", "named", ""))))));
+            }
+        }
+        return steps;
+    }
+}

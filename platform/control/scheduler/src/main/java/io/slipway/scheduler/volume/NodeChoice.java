@@ -1,0 +1,163 @@
+package io.slipway.scheduler.volume;
+
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.Headroom;
+import io.slipway.placement.Constraints;
+import io.slipway.placement.Node;
+import io.slipway.placement.PendingInstance;
+import io.slipway.placement.Relocation;
+import io.slipway.placement.Requirements;
+import io.slipway.placement.Room;
+import io.slipway.placement.Strategy;
+import io.slipway.resources.Resources;
+import io.slipway.scheduler.deployment.KillOrder;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.launch.UniqueHosts;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the node for volumes that are new, move or are restored. It reserves nothing.
+ *
+ * @param defaultRoles the resource roles accepted by apps that list none
+ */
+public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRoles, Strategy strategy) {
+    /**
+     * The node with the most free memory among those that have room for the disk and for all users.
+     *
+     * @param whole whether all their instances have to fit at once, rather than any one of them
+     * @throws ApiError 409 with the reasons if there is none
+     */
+    Node forUsers(List<RunSpec> users, long diskMb, List<Node> among, boolean whole) {
+        Room empty = new Room(fleet, strategy);
+        List<String> reasons = new ArrayList<>();
+        List<Node> nodes = among.stream()
+                .filter(empty.nodes()::contains)
+                .sorted(Comparator.comparingLong(
+                        node -> -empty.free(node.agentId()).milli(Resources.MEM)))
+                .toList();
+        for (Node node : nodes) {
+            Optional<String> obstacle = obstacle(users, diskMb, node, whole);
+            if (obstacle.isEmpty()) {
+                return node;
+            }
+            reasons.add(obstacle.get());
+        }
+        throw new ApiError(
+                409,
+                reasons.isEmpty()
+                        ? "no node for it takes tasks"
+                        : reasons.stream().distinct().limit(3).collect(Collectors.joining("; ")));
+    }
+
+    private Optional<String> obstacle(List<RunSpec> users, long diskMb, Node node, boolean whole) {
+        Room room = new Room(fleet, strategy);
+        users.stream()
+                .map(RunSpec::id)
+                .distinct()
+                .flatMap(id -> core.instances(id).stream())
+                .filter(Instance::isActive)
+                .forEach(one -> room.release(one.placed().seat()));
+        List<Requirements> needs = new ArrayList<>(
+                users.stream().map(user -> Requirements.of(user, defaultRoles)).toList());
+        if (diskMb > 0 && !needs.isEmpty()) {
+            Requirements first = needs.get(0);
+            needs.add(
+                    0,
+                    new Requirements(
+                            first.app(),
+                            1,
+                            Resources.scalar(Resources.DISK, (double) diskMb),
+                            List.of(),
+                            first.roles(),
+                            List.of(),
+                            null,
+                            null,
+                            List.of()));
+        }
+        for (Requirements wanted : needs) {
+            Room.Result result = room.place(
+                    new PendingInstance(wanted, 0, null), whole ? wanted.instances() : 1, List.of(), List.of(node));
+            if (!result.reasons().isEmpty()) {
+                return Optional.of(wanted.app() + " does not fit there: "
+                        + result.reasons().get(0));
+            }
+            if (!whole) {
+                result.seats().forEach(room::release);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Where these volumes of a household would be on one of the nodes, in their order. They get new ids, so that no
+     * call to destroy one copy can hit the other. Quotas do not count, because as much is given up as is taken.
+     *
+     * @throws ApiError 409 with the reasons if they fit on none
+     */
+    public List<VolumeLocation> relocate(
+            Household household, List<VolumeLocation> volumes, List<Node> among, String unique) {
+        List<Node> chosen = among;
+        if (!household.users().isEmpty() || volumes.stream().anyMatch(one -> !hasOwner(one))) {
+            Fleet unlimited =
+                    new Fleet(fleet.agents(), new Headroom(fleet.room().agents(), Map.of()), true);
+            chosen = List.of(new NodeChoice(core, unlimited, defaultRoles, strategy)
+                    .forUsers(
+                            household.users(),
+                            volumes.stream().mapToLong(VolumeLocation::sizeMb).sum(),
+                            among,
+                            !volumes.get(0).lost()));
+        }
+        List<VolumeLocation> copies = new ArrayList<>();
+        for (VolumeLocation one : volumes) {
+            String id = one.nextId(unique);
+            if (hasOwner(one)) {
+                Relocation found = forInstance(one, chosen);
+                chosen = List.of(found.node());
+                copies.add(one.copiedTo(
+                        id,
+                        found.node(),
+                        found.hasFree(one.ports()) ? one.ports() : List.of(),
+                        found.disks().get(one.containerPath())));
+            } else {
+                copies.add(one.copiedTo(id, chosen.get(0), List.of(), null));
+            }
+        }
+        return copies;
+    }
+
+    private boolean hasOwner(VolumeLocation volume) {
+        return volume.index() != VolumeLocation.NO_INSTANCE
+                && core.runSpec(volume.app()).filter(RunSpec::isResident).isPresent();
+    }
+
+    private Relocation forInstance(VolumeLocation volume, List<Node> among) {
+        RunSpec app = core.runSpec(volume.app()).orElseThrow();
+        List<VolumeLocation> all = core.volumes(app.id());
+        Requirements wanted = Requirements.of(app, defaultRoles);
+        if (UniqueHosts.applies(
+                app,
+                all.stream().filter(one -> !one.lost()).toList(),
+                () -> fleet.agents().stream().map(Fleet.Member::hostname))) {
+            wanted = wanted.with(Constraints.OWN_HOST);
+        }
+        List<Node> siblings = UniqueHosts.taken(
+                app,
+                all.stream()
+                        .filter(one -> one.index() != volume.index() && !one.lost())
+                        .toList(),
+                KillOrder.nodes(core.instances(app.id()).stream()
+                        .filter(one -> one.isActive() && one.index() != volume.index())
+                        .toList()));
+        return Relocation.find(wanted, fleet, strategy, siblings, among);
+    }
+}
