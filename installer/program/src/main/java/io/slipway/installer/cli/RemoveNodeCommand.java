@@ -94,8 +94,8 @@ final class RemoveNodeCommand extends HostsCommand {
             terminal().line("Removed " + String.join(", ", names) + ". Now remove them from cluster.yaml.");
             if (!losses.isEmpty() && !deleteVolumes) {
                 terminal()
-                        .note(
-                                "The users of lost volumes wait for 'slipway backup restore --lost', or 'slipway volume remove'.");
+                        .note("The users of lost volumes wait for 'slipway backup"
+                                + " restore --lost', or 'slipway volume remove'.");
             }
         }
     }

@@ -37,6 +37,9 @@ public interface ImageCatalog {
      */
     CompletableFuture<Check> check(String image, @Nullable String logins);
 
+    /** The paths that an image declares as volumes. It is pulled with the logins of the agent if it is missing. */
+    CompletableFuture<List<String>> volumes(String image);
+
     /** Gets an image as the start of a task with this sandbox would. */
     CompletableFuture<Void> pull(String image, boolean force, Path sandbox, ImageSource source);
 }

@@ -12,10 +12,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** {@code /images}: what the agent's engine has, what it could pull, and deleting what it does not need. */
 public record ImagesApi(Optional<ImageCatalog> catalog) {
+    /** Less than the masters wait for an agent. A pull goes on afterwards. */
+    private static final long WAIT_SECONDS = 10;
+
     /** Adds its routes. */
     public void register(Router router) {
         router.on(
@@ -26,6 +30,14 @@ public record ImagesApi(Optional<ImageCatalog> catalog) {
                         "POST",
                         "/images/prune",
                         (request, path) -> answer(images -> images.prune().thenApply(ImagesApi::deleted)))
+                .on(
+                        "POST",
+                        "/images/volumes",
+                        (request, path) -> answer(images -> images.volumes(JsonPart.root(Json.parse(request.body()))
+                                        .get("image")
+                                        .text())
+                                .<JsonNode>thenApply(paths -> Json.object().set("volumes", Json.texts(paths)))
+                                .completeOnTimeout(Json.object(), WAIT_SECONDS, TimeUnit.SECONDS)))
                 .on(
                         "POST",
                         "/images/check",

@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 /** The network file systems of this machine. An app that writes only to these need not stay on its node. */
 public final class NetworkFolders {
     /** A line of /proc/mounts. Mount points with characters that attributes cannot have are left out. */
-    private static final Pattern MOUNT = Pattern.compile(
-            "(?m)^\\S+ (/[\\w./-]+) (nfs4?|cifs|smb3|ceph|lustre|gpfs|beegfs|gfs2|ocfs2|fuse\\.(glusterfs|ceph-fuse|sshfs|s3fs|juicefs)) ");
+    private static final Pattern MOUNT =
+            Pattern.compile("(?m)^\\S+ (/[\\w./-]+) (nfs4?|cifs|smb3|ceph|lustre|gpfs|beegfs"
+                    + "|gfs2|ocfs2|fuse\\.(glusterfs|ceph-fuse|sshfs|s3fs|juicefs)) ");
 
     private NetworkFolders() {}
 

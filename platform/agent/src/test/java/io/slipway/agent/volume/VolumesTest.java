@@ -118,4 +118,20 @@ class VolumesTest {
         volumes.destroy(FRAMEWORK, "v");
         assertThat(folder).doesNotExist();
     }
+
+    @Test
+    void aVolumeWhoseFolderHasGoneIsNotCreatedAgain() throws IOException {
+        Volumes volumes = new Volumes(work);
+        AgentId agent = new AgentId("a");
+        Volumes.Place own = new Volumes.Place(FRAMEWORK, "app#data#0-0123abcd", null);
+        Volumes.Place foreign = new Volumes.Place(FRAMEWORK, "of-a-framework", null);
+        volumes.provide(agent, own);
+        volumes.provide(agent, foreign);
+        volumes.files().delete(work.resolve("volumes"));
+
+        assertThatThrownBy(() -> volumes.provide(agent, own))
+                .hasMessageContainingAll("is missing", "slipway volume remove");
+        assertThat(volumes.folder(own)).doesNotExist();
+        assertThat(volumes.provide(agent, foreign)).isEmptyDirectory();
+    }
 }

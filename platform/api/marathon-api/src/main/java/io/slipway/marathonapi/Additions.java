@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Keeps what Slipway adds to Marathon's definitions when a client replaces one without knowing about it.
@@ -71,6 +72,8 @@ public record Additions(Client client, Group root) {
                 kept.add(warning(name, id.toString()));
             }
         }
+        kept.addAll(keepInVolumes(
+                "Volume", "containerPath", fields.at("/container/volumes"), stored.at("/container/volumes")));
         if (mayHaveDropped(sent)) {
             kept.addAll(keepInFiles(fields.path("fetch"), stored.path("fetch")));
         }
@@ -88,6 +91,7 @@ public record Additions(Client client, Group root) {
             ObjectNode whole = PodJson.write(current);
             kept.addAll(keep("PodScheduling", sent.path("scheduling"), whole.path("scheduling"), id.toString()));
             kept.addAll(keep("Pod", sent, whole, id.toString()));
+            kept.addAll(keepInVolumes("PodVolume", "name", sent.path("volumes"), whole.path("volumes")));
             for (JsonNode stored : whole.path("containers")) {
                 for (JsonNode container : sent.path("containers")) {
                     if (container.path("name").equals(stored.path("name"))) {
@@ -111,6 +115,21 @@ public record Additions(Client client, Group root) {
             for (String name : leftOut(object, sent, stored)) {
                 fields.set(name, stored.get(name));
                 kept.add(warning(name, owner));
+            }
+        }
+        return kept;
+    }
+
+    /** A volume that has come back without any source is the named one that it was. */
+    private static List<String> keepInVolumes(String object, String key, JsonNode sent, JsonNode stored) {
+        List<String> kept = new ArrayList<>();
+        for (JsonNode volume : sent) {
+            if (Stream.of("hostPath", "host", "persistent", "external", "secret")
+                    .noneMatch(volume::hasNonNull)) {
+                stored.valueStream()
+                        .filter(one -> one.path(key).equals(volume.path(key)))
+                        .forEach(one -> kept.addAll(keep(
+                                object, volume, one, "volume " + one.path(key).asText())));
             }
         }
         return kept;

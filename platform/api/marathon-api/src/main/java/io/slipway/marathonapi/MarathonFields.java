@@ -83,6 +83,11 @@ public enum MarathonFields {
         if (json instanceof ObjectNode object) {
             if (this == APP) {
                 SET_BY_USERS.stream().filter(object::has).forEach(removed::add);
+                for (JsonNode volume : object.at("/container/volumes")) {
+                    if (volume instanceof ObjectNode fields && fields.remove("named") != null) {
+                        removed.add("named");
+                    }
+                }
             }
             object.retain(names);
             NESTED.forEach((name, nested) -> nested.retainIn(object.path(name), removed));

@@ -181,7 +181,8 @@ final class VolumeRules {
                 : List.of(new Violation(
                         path,
                         "Services with persistent volumes configured may not change their volumes, except for"
-                                + " their size, or by adding or dropping some. Remove the service without wiping it, and create it"
+                                + " their size, or by adding or dropping some. Remove"
+                                + " the service without wiping it, and create it"
                                 + " again: volumes with the same path keep their data."));
     }
 

@@ -23,6 +23,11 @@ public final class Volumes {
             return json.get("volumes").items().stream().map(Volume::new).toList();
         }
 
+        /** Whether the cluster can have named volumes. */
+        public boolean hasNames() {
+            return json.get("named").flag(false);
+        }
+
         /** Those that have not ended. */
         public List<Progress> transfers() {
             return json.get("transfers").items().stream().map(Progress::new).toList();
@@ -287,6 +292,17 @@ public final class Volumes {
                 "PATCH",
                 PATH + "?app=" + Paths.value(volume.app()),
                 Json.object().with("id", volume.id()).with("name", name));
+    }
+
+    /** The paths that an image declares as {@code VOLUME}s; empty while the agent is still pulling it. */
+    public Optional<List<String>> ofImage(String agentId, String image) {
+        Json answer = api.send(
+                "POST",
+                "/agent/" + Paths.segment(agentId) + "/images/volumes",
+                Json.object().with("image", image));
+        return Optional.of(answer.get("volumes"))
+                .filter(found -> !found.isMissing())
+                .map(Json::texts);
     }
 
     /** Asks all nodes for a local volume of their engines, on behalf of a group that the caller may change. */

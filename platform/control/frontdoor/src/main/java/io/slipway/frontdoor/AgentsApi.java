@@ -56,6 +56,7 @@ public record AgentsApi(
                             "an agent's calls: GET_* read, the rest is for operators")
                     .shows(Shows.MESOS_TASKS))
             .passes(Route.passed("POST", ANY + "/images/check", Need.DEVELOP, "asking a registry for an image"))
+            .passes(Route.passed("POST", ANY + "/images/volumes", Need.DEVELOP, "reading the volumes of an image"))
             .passes(Route.passed("POST", ANY + "/images/prune", Need.OPERATE, "deleting unused images"))
             .passes(Route.passed("", ANY + "/exec/**", Need.EXEC, "commands in tasks")
                     .about((request, path) -> List.of(

@@ -270,13 +270,14 @@ class PersistentDataTest {
     }
 
     @Test
-    void instancesOfARemovedAgentRestartWithoutTheirData() {
+    void instancesOfARemovedAgentRestartWhenTheirDataIsGivenUp() {
         TestCluster three = TestCluster.with(BIG, BIG, BIG);
         three.put("/db", "{" + SLEEP + VOLUME + ",'instances':2,'constraints':[['hostname','UNIQUE']]}");
         three.untilDone();
         List<Task> before = three.snapshot().tasks(id("/db"));
 
         three.master.remove(before.get(0).slaveId());
+        three.giveUpLostVolumes();
 
         three.until(() -> three.running("/db") == 2
                 && !three.snapshot()
@@ -312,6 +313,7 @@ class PersistentDataTest {
             three.master.disconnect(null);
         }
         three.master.removeUnseen(agent);
+        three.giveUpLostVolumes();
 
         three.until(() -> three.running("/db") == 2
                 && three.running("/web") == 3
@@ -329,7 +331,7 @@ class PersistentDataTest {
         cluster.master.disconnect(null);
 
         cluster.master.remove(agent);
-        cluster.advance(Duration.ofMinutes(1));
+        cluster.giveUpLostVolumes();
 
         cluster.put("/db", "{" + SLEEP + VOLUME + "}");
         cluster.untilDone();

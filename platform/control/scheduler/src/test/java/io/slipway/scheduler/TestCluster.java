@@ -13,6 +13,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.AppMode;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
@@ -196,5 +197,13 @@ final class TestCluster {
 
     long count(String type) {
         return events.stream().filter(event -> event.type().equals(type)).count();
+    }
+
+    /** Waits until a volume is lost, and then removes all that are. */
+    void giveUpLostVolumes() {
+        until(() -> scheduler().snapshot().volumes().stream().anyMatch(VolumeLocation::lost));
+        scheduler().snapshot().volumes().stream()
+                .filter(VolumeLocation::lost)
+                .forEach(volume -> await(scheduler().volumes(all -> all.remove(volume))));
     }
 }

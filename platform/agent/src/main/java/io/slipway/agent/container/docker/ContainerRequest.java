@@ -194,12 +194,12 @@ record ContainerRequest(
     }
 
     private void addMounts(ObjectNode host) {
-        bindOwn(host, spec.sandbox(), ImageSpec.SANDBOX);
-        image.files().forEach((source, file) -> bindOwn(host, source, file.path()));
+        bindOwn(host, spec.sandbox(), ImageSpec.SANDBOX, false);
+        image.files().forEach((source, file) -> bindOwn(host, source, file.path(), isReadOnlyCopy(file.path())));
         // The sandbox has links to these.
-        spec.folders().stream()
-                .filter(folder -> !(spec.onlyReads(folder) && SharedFolder.isShared(folder)))
-                .forEach(folder -> bindOwn(host, folder, folder.toString()));
+        spec.folders()
+                .forEach(folder -> bindOwn(
+                        host, folder, folder.toString(), spec.onlyReads(folder) && SharedFolder.isShared(folder)));
         for (Mount mount : image.container().mounts()) {
             String path = mount.containerPath();
             String target = path.startsWith("/") ? path : ImageSpec.SANDBOX + "/" + path;
@@ -235,11 +235,11 @@ record ContainerRequest(
      * A folder that the agent has created. Only the form with colons can label it, with all in it, for SELinux; the
      * label is the shared one, because other containers of a pod and later tasks use it too.
      */
-    private void bindOwn(ObjectNode host, Path source, String target) {
+    private void bindOwn(ObjectNode host, Path source, String target, boolean readOnly) {
         if (machine.selinux() && !(source + target).contains(":")) {
-            host.withArrayProperty("Binds").add(source + ":" + target + ":rw,z");
+            host.withArrayProperty("Binds").add(source + ":" + target + (readOnly ? ":ro,z" : ":rw,z"));
         } else {
-            bind(host, source, target, false);
+            bind(host, source, target, readOnly);
         }
     }
 
@@ -302,5 +302,13 @@ record ContainerRequest(
             request.withObject("/NetworkingConfig/EndpointsConfig")
                     .set(host.path("NetworkMode").asText(), endpoint);
         }
+    }
+
+    /** A Compose file has mounted it for writing, so a write must fail rather than be dropped. */
+    private boolean isReadOnlyCopy(String file) {
+        return image.container().parameters().stream()
+                .filter(one -> one.key().equals("label") && one.value().startsWith("read-only-copy:"))
+                .anyMatch(one ->
+                        (file + "/").startsWith(one.value().replaceFirst("^read-only-copy:(.*?)/*=true$", "$1/")));
     }
 }

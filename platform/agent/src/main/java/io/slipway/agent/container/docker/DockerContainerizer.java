@@ -204,10 +204,11 @@ public final class DockerContainerizer implements Containerizer {
             volumes.give(engine, folders);
         }
         startCreated(id);
-        Started started = started(spec, engine.get("/containers/" + id + "/json"));
+        JsonNode inspected = engine.get("/containers/" + id + "/json");
+        Started started = started(spec, inspected);
         records.saveStarted(started);
         Container container = watch(spec, started, output, images.withDigest(image, present));
-        names.warning().ifPresent(container.warning()::complete);
+        names.warning().or(() -> NewVolumes.unkept(inspected)).ifPresent(container.warning()::complete);
         return container;
     }
 

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,16 @@ record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanu
     @Override
     public CompletableFuture<Void> pull(String image, boolean force, Path sandbox, ImageSource source) {
         return pulls.provide(image, force, sandbox, source, progress -> {});
+    }
+
+    @Override
+    public CompletableFuture<List<String>> volumes(String image) {
+        return pull(image, false, settings.state(), new ImageSource(null, null, null))
+                .thenCompose(done -> later(() -> pulls.find(ImageName.parse(image)).stream()
+                        .flatMap(present ->
+                                present.inspected().at("/Config/Volumes").propertyStream())
+                        .map(Map.Entry::getKey)
+                        .toList()));
     }
 
     private static List<String> names(JsonNode array) {

@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The folders of the host and the named volumes that a container is the first to use. The engine would create them for
@@ -46,5 +47,19 @@ record NewVolumes(List<Path> folders, List<String> named) {
                 owner.giveNew(folder);
             }
         }
+    }
+
+    /** Says that a started container has a {@code VOLUME} of its image, which is deleted with it. */
+    static Optional<String> unkept(JsonNode inspected) {
+        return inspected
+                .path("Mounts")
+                .valueStream()
+                .filter(mount -> mount.path("Name").asText().matches("[0-9a-f]{64}"))
+                .map(mount -> mount.path("Destination").asText())
+                .filter(path -> !path.matches("(/var)?/(tmp|run|log|cache)(/.*)?"))
+                .sorted()
+                .findFirst()
+                .map(path -> "what it writes to the VOLUME " + path
+                        + " is deleted when the task ends; a persistent volume there keeps it");
     }
 }

@@ -60,7 +60,9 @@ public final class VolumeCalls {
     /** The response to {@link Read} and {@link Write}. */
     public record Session(String id) {}
 
-    /** {@code /volumes/engine}, whose response is {@link EngineListing}; and {@code /volumes/export}, as {@link Read}. */
+    /**
+     * {@code /volumes/engine}, whose response is {@link EngineListing}; and {@code /volumes/export}, as {@link Read}.
+     */
     public record EngineName(String name) {}
 
     /** The volume with that name, if the engine has a local one. */

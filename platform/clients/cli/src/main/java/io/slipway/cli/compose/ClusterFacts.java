@@ -6,16 +6,19 @@ import io.slipway.client.InstalledPackage;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
+import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Project;
+import io.slipway.compose.group.GroupVolumes;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
-import io.slipway.compose.group.VirtualEngine;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +28,7 @@ import java.util.stream.Stream;
  *
  * @param present the apps that an earlier deployment has put into the group
  * @param registry host and port of the package {@code registry}
+ * @param nodeWith finds the host whose engine has a volume
  */
 record ClusterFacts(
         String group,
@@ -34,7 +38,8 @@ record ClusterFacts(
         Optional<Target.Edge> edge,
         Optional<String> registry,
         List<Node> nodes,
-        Optional<VirtualEngine> virtualEngine) {
+        GroupVolumes volumes,
+        Function<String, Optional<String>> nodeWith) {
     private static final String LOOPBACK = "localhost|127(\\.[0-9]+){3}";
 
     /** Those of an installed cluster with edge and without policies. */
@@ -47,7 +52,8 @@ record ClusterFacts(
                 Optional.of(edge(Json.object(), options.hosts())),
                 Optional.empty(),
                 List.of(),
-                Optional.empty());
+                GroupVolumes.NONE,
+                any -> Optional.empty());
     }
 
     static ClusterFacts of(SlipwayClient client, Project project, ComposeOptions options) {
@@ -75,13 +81,15 @@ record ClusterFacts(
                                 .map(task -> task.host() + ":" + task.ports().get(0))
                                 .findFirst()),
                 nodes,
-                virtual ? Optional.of(withVolumes(client, group)) : Optional.empty());
+                volumes(client, group, virtual),
+                name -> EarlierVolumes.inEngines(client, group, name).volumes().stream()
+                        .map(Volumes.EngineVolume::host)
+                        .findFirst());
     }
 
-    private static VirtualEngine withVolumes(SlipwayClient client, String group) {
-        return new VirtualEngine(client.volumes().list(group, false).volumes().stream()
-                .map(volume -> new VirtualEngine.PersistentVolume(volume.app(), volume.path()))
-                .toList());
+    private static GroupVolumes volumes(SlipwayClient client, String group, boolean inLima) {
+        Volumes.Listing all = ifOffered(() -> client.volumes().list(group, false), new Volumes.Listing(Json.object()));
+        return new GroupVolumes(all.volumes(), Set.of(), all.hasNames(), inLima);
     }
 
     /** Those of the nodes' engines, such as {@code linux/amd64}. Agents before 0.3 do not tell theirs. */
@@ -163,7 +171,7 @@ record ClusterFacts(
     }
 
     /** The node that has the data. The first choice ignores the load, so a group that was removed finds it again. */
-    Optional<String> sharedNode() {
+    Optional<String> sharedNode(String name) {
         return present.stream()
                 .filter(app -> app.json().at("container", "volumes").items().stream()
                         .anyMatch(volume -> volume.get("external").isObject()))
@@ -172,6 +180,7 @@ record ClusterFacts(
                 .filter(rule -> rule.size() == 3 && rule.subList(0, 2).equals(List.of("hostname", "IS")))
                 .map(rule -> rule.get(2))
                 .findFirst()
+                .or(() -> nodeWith.apply(name))
                 .or(() -> nodes.stream()
                         .filter(node -> node.state().equals("active")
                                 && node.attributes().containsKey("container-engine"))

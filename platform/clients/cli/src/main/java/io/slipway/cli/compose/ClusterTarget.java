@@ -5,10 +5,10 @@ import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.Build;
+import io.slipway.compose.group.GroupVolumes;
 import io.slipway.compose.group.ImageFacts;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
-import io.slipway.compose.group.VirtualEngine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,15 +16,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Answers a translation from the facts of a cluster, and from the given sources of images and secrets. */
 record ClusterTarget(
         ClusterFacts facts,
         Function<Build, ImageFacts> builds,
         Function<String, ImageFacts> images,
-        BiFunction<String, String, String> secrets)
+        BiFunction<String, String, String> secrets,
+        GroupVolumes volumes,
+        UnaryOperator<ImageFacts> inspection)
         implements Target {
     private static final int FIRST_UNPRIVILEGED = 1024;
+
+    /** For a translation that changes nothing in the cluster. */
+    ClusterTarget(
+            ClusterFacts facts,
+            Function<Build, ImageFacts> builds,
+            Function<String, ImageFacts> images,
+            BiFunction<String, String, String> secrets) {
+        this(facts, builds, images, secrets, facts.volumes(), image -> image);
+    }
 
     /** Why this user cannot listen at a port of the loopback address. */
     static Optional<String> obstacleAt(int port) {
@@ -74,8 +86,8 @@ record ClusterTarget(
     }
 
     @Override
-    public Optional<VirtualEngine> virtualEngine() {
-        return facts.virtualEngine();
+    public List<String> dataFolders(ImageFacts image) {
+        return inspection.apply(image).dataFolders();
     }
 
     @Override
@@ -84,8 +96,8 @@ record ClusterTarget(
     }
 
     @Override
-    public Optional<String> sharedNode() {
-        return facts.sharedNode();
+    public Optional<String> sharedNode(String volume) {
+        return facts.sharedNode(volume);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.slipway.cli.compose;
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.Poller;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -14,10 +15,12 @@ import io.slipway.compose.group.ImageFacts;
 import io.slipway.compose.group.PublishedPort;
 import io.slipway.compose.group.Translation;
 import io.slipway.runtime.text.SourceText;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -76,6 +79,16 @@ public final class ComposeDeployment {
                 .translate(project, new Notes());
         requireFreePorts(planned);
         requireFreeJobPaths(planned);
+        planned.replaced().stream()
+                .filter(any -> !request.removeOrphans)
+                .findFirst()
+                .ifPresent(id -> {
+                    throw CommandException.usage(id
+                            + " has left the file, but still writes to a mount of a new service;"
+                            + " add --remove-orphans, which stops it first and keeps the data.");
+                });
+        EarlierVolumes earlier = new EarlierVolumes(context, client, facts);
+        Set<String> coming = patience.retry(() -> earlier.find(planned));
 
         LocalEngine engine = new LocalEngine(context);
         ProjectSecrets secrets = new ProjectSecrets(client);
@@ -85,9 +98,15 @@ public final class ComposeDeployment {
                         facts,
                         request.dryRun ? unbuilt : new ClusterBuilds(context, client, facts, registry)::build,
                         facts.local() ? known : ImageFacts::byName,
-                        (path, value) -> patience.retry(() -> secrets.pathOf(path, value)))
+                        (path, value) -> patience.retry(() -> secrets.pathOf(path, value)),
+                        facts.volumes().with(request.dryRun ? Set.of() : coming),
+                        facts.local() || request.dryRun
+                                ? image -> image
+                                : new NodeImages(context, client, facts.nodes())::inspect)
                 .translate(project, notes);
         request.options.report(context, notes);
+        earlier.refuseLeftBehind(translation); // the images may have volumes that the file does not name
+        earlier.takeOver(request.dryRun);
         if (!request.dryRun) {
             secrets.store(path -> context.terminal().note("stored the secret " + path));
         } else if (project.services().values().stream().anyMatch(service -> service.has("build"))) {
@@ -207,9 +226,34 @@ public final class ComposeDeployment {
                 .toList();
     }
 
+    /** Whether {@link #removeReplaced} has anything to do. */
+    public boolean replacesApps() {
+        return !request.dryRun && !translation.replaced().isEmpty();
+    }
+
+    /** Removes the apps whose mounts a service with a new name takes over, and waits until their tasks have ended. */
+    public void removeReplaced() {
+        for (String id : translation.replaced()) {
+            context.terminal().note("removing " + id + ", whose data a new service takes over");
+            client.apps().remove(id, false, false);
+            new Poller(context)
+                    .until(
+                            id + " to stop",
+                            Duration.ofMinutes(10),
+                            () -> client.deployments().list().stream()
+                                            .anyMatch(one -> one.affectedApps().contains(id))
+                                    ? Poller.Status.pending("its task is ending")
+                                    : Poller.Status.done(""),
+                            () -> "Its data is kept; deploy again.");
+        }
+    }
+
     /** Names or removes the apps whose services are gone. Their data stays. */
     public void handleOrphans() {
         for (String id : translation.orphans()) {
+            if (replacesApps() && translation.replaced().contains(id)) {
+                continue;
+            }
             if (!request.removeOrphans) {
                 context.terminal()
                         .note("slipway: warning: " + id

@@ -107,17 +107,14 @@ record LocalEngine(Context context) {
         return answer("(?s)\\{.*", "image", "inspect", "--format={{json .Config}}", name)
                 .map(Json::parse)
                 .map(config -> new ImageFacts(
-                        name,
-                        Stream.concat(
-                                        config.get("ExposedPorts").fields().keySet().stream(),
-                                        ImageFacts.byName(name).ports().stream())
-                                .toList(),
-                        config.at("Healthcheck", "Test").texts(),
-                        Stream.concat(
-                                        config.get("Volumes").fields().keySet().stream(),
-                                        ImageFacts.byName(name).dataFolders().stream())
-                                .filter(folder -> !folder.matches("(/var)?/(tmp|run|log|cache)(/.*)?"))
-                                .toList()));
+                                name,
+                                Stream.concat(
+                                                config.get("ExposedPorts").fields().keySet().stream(),
+                                                ImageFacts.byName(name).ports().stream())
+                                        .toList(),
+                                config.at("Healthcheck", "Test").texts(),
+                                List.of())
+                        .withVolumes(config.get("Volumes").fields().keySet()));
     }
 
     private void require(Build build, List<String> arguments, String input, String otherwise) {

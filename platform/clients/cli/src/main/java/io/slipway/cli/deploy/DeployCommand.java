@@ -170,6 +170,9 @@ public final class DeployCommand extends ApiCommand {
             options.expectRestarts();
         }
         try {
+            if (deployment.replacesApps()) {
+                deployment.removeReplaced();
+            }
             release(deployment.definition(), buildInfo);
         } catch (ClientException e) {
             throw deployment.explained(e);

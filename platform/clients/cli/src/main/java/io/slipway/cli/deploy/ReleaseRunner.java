@@ -134,7 +134,8 @@ final class ReleaseRunner {
         if (service.at("upgradeStrategy", "minimumHealthCapacity").decimal(1) == 0) {
             throw CommandException.usage(service.get("id").text("")
                     + " has to stop before its new version starts, as it writes to a mounted folder"
-                    + " or holds a port of its host. Use --strategy rolling, or mount the folder with :ro.");
+                    + " or holds a port of its host. Use --strategy rolling, or mount the folder with :ro."
+                    + " If two versions may write at once, give it 'deploy: {update_config: {order: start-first}}'.");
         }
     }
 

@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.time.Duration;
 
 /** Follows a transfer, and cancels it when the command fails or is interrupted. */
-final class TransferWatch implements AutoCloseable {
+public final class TransferWatch implements AutoCloseable {
     /** A large volume takes hours; the leader ends a transfer whose nodes or client have gone. */
     private static final Duration LIMIT = Duration.ofDays(7);
 
@@ -23,7 +23,8 @@ final class TransferWatch implements AutoCloseable {
     private final Thread onInterrupt = new Thread(this::cancel, "cancel-transfer");
     private volatile boolean ended;
 
-    TransferWatch(Context context, Volumes.Transfer transfer) {
+    /** Begins to follow one. */
+    public TransferWatch(Context context, Volumes.Transfer transfer) {
         this.context = context;
         this.transfer = transfer;
         Runtime.getRuntime().addShutdownHook(onInterrupt);
@@ -36,7 +37,7 @@ final class TransferWatch implements AutoCloseable {
     }
 
     /** Sends the archive. */
-    void upload(InputStream in) throws IOException {
+    public void upload(InputStream in) throws IOException {
         TaskCommand archive = archive();
         try {
             byte[] piece;
@@ -54,7 +55,7 @@ final class TransferWatch implements AutoCloseable {
     }
 
     /** Waits for the end, and prints its warning if it has one. */
-    void finish() {
+    public void finish() {
         String warning = await("done");
         ended = true;
         if (!warning.isEmpty()) {

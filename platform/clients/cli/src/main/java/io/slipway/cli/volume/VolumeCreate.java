@@ -45,8 +45,8 @@ final class VolumeCreate extends ApiCommand {
     @Option(
             names = "--node",
             paramLabel = "NODE",
-            description =
-                    "Id or host of its node. Default: one with other volumes of the group, or with the most free memory.")
+            description = "Id or host of its node. Default: one with other"
+                    + " volumes of the group, or with the most free memory.")
     private @Nullable String node;
 
     VolumeCreate(Context context) {

@@ -13,6 +13,7 @@ import java.util.Map;
 /** The definition of one app or job while it is put together. It remembers the line that each part comes from. */
 final class Draft {
     private final Map<String, Place> places = new HashMap<>();
+    private final List<WantedVolume> wanted = new ArrayList<>();
     private Json json = Json.object();
 
     Draft(Service service) {
@@ -64,6 +65,14 @@ final class Draft {
             json = merged(json, Json.parse(YamlJson.write(fields, YamlJson.WORKLOAD_TEXTS)));
             fields.fields().forEach((name, value) -> places.put("/" + name, value.place()));
         }
+    }
+
+    void want(WantedVolume volume) {
+        wanted.add(volume);
+    }
+
+    List<WantedVolume> wanted() {
+        return wanted;
     }
 
     Json get(String path) {

@@ -1,6 +1,7 @@
 package io.slipway.compose.group;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -61,11 +62,25 @@ public record ImageFacts(String name, List<String> ports, List<String> healthTes
         return !byName(name).dataFolders.isEmpty();
     }
 
-    /** Whether a mount at this path has some of its data. */
-    boolean hasDataAt(String path) {
-        return dataFolders.stream()
-                .map(Path::of)
-                .anyMatch(folder -> folder.startsWith(path) || Path.of(path).startsWith(folder));
+    /** Whether one of two paths is within the other. */
+    static boolean overlap(String one, String other) {
+        return Path.of(one).startsWith(other) || Path.of(other).startsWith(one);
+    }
+
+    /** Returns a copy with the {@code VOLUME}s that its engine has told, except those for temporary files. */
+    public ImageFacts withVolumes(Collection<String> volumes) {
+        return new ImageFacts(
+                name,
+                ports,
+                healthTest,
+                Stream.concat(
+                                volumes.stream()
+                                        .filter(path -> path.startsWith("/"))
+                                        .map(path -> Path.of(path).toString()),
+                                byName(name).dataFolders.stream())
+                        .filter(folder -> !folder.matches("(/var)?/(tmp|run|log|cache)(/.*)?"))
+                        .distinct()
+                        .toList());
     }
 
     /** Without registry, owner and tag. */

@@ -8,20 +8,21 @@ import io.slipway.yaml.Yaml;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses for each mount of a service among a persistent volume, the engine's volume, a host path and a copy. */
+/** Chooses for each mount of a service among a volume, a host path and a copy. */
 record Mounts(
         Service service, ImageFacts image, Draft draft, Copies copies, Project project, Target target, Notes notes) {
     static final String FIELDS = "volumes";
 
-    /** Only placement uses it. */
-    private static final int DEFAULT_MIB = 256;
+    /** Below {@link Service#EXTENSION}: by its path in the container, what a folder of the project is on a cluster. */
+    static final String CHOICES = "mounts";
+
+    /** With a path, the label of a container whose agent mounts the config files there read-only. */
+    private static final String READ_ONLY_LABEL = "read-only-copy:";
 
     static boolean isExternal(Yaml declared) {
         return declared.get("external").isMap() || Quantities.flag(declared.get("external"));
@@ -33,259 +34,252 @@ record Mounts(
                 .text(otherwise);
     }
 
-    void translate() {
-        noteUnkeptData();
-        service.get("volumes").items().forEach(mount -> notes.attempt(() -> translate(mount)));
+    private VolumeMounts volumes() {
+        return new VolumeMounts(service, draft, project, target, notes);
     }
 
-    private void translate(Yaml mount) {
-        notes.others(mount, "type source target read_only consistency bind volume tmpfs");
-        notes.others(mount.get("bind"), "create_host_path");
-        notes.others(mount.get("volume"), "");
-        switch (mount.get("type").text()) {
+    void translate(List<Service> all) {
+        service.get(Service.EXTENSION, CHOICES).fields().forEach((path, choice) -> {
+            if (!choice.text().matches("volume|copy") || targets("bind").noneMatch(path::equals)) {
+                throw choice.wrong(
+                        "expected the path in the container of a mounted folder, with 'volume' or 'copy'; got '" + path
+                                + ": " + choice.text() + "'");
+            }
+        });
+        service.get(FIELDS).items().forEach(mount -> notes.attempt(() -> translate(Mount.of(service, mount, all))));
+        if (!service.isJob()) {
+            keepDataOfImage();
+            keepHostName();
+        }
+    }
+
+    private Stream<String> targets(String types) {
+        return service.get(FIELDS).items().stream()
+                .filter(mount -> mount.get("type").text().matches(types))
+                .map(mount -> mount.get("target").text());
+    }
+
+    private void translate(Mount mount) {
+        Yaml at = mount.at();
+        notes.others(at, "type source target read_only consistency bind volume tmpfs");
+        notes.others(at.get("bind"), "create_host_path");
+        notes.others(at.get("volume"), "");
+        switch (at.get("type").text()) {
             case "bind" -> bind(mount);
             case "tmpfs" -> tmpfs(mount);
             case "volume" -> {
-                if (mount.has("source")) {
-                    named(mount, project.declared("volumes", mount.get("source")));
+                if (at.has("source")) {
+                    volumes().declared(mount, project.declared(FIELDS, at.get("source")));
                 } else {
                     anonymous(mount);
                 }
             }
             default ->
-                throw mount.get("type")
-                        .wrong("the type '" + mount.get("type").text()
+                throw at.get("type")
+                        .wrong("the type '" + at.get("type").text()
                                 + "' is not supported; expected volume, bind or tmpfs");
         }
     }
 
-    /** Compose restarts the same container and hands its anonymous volumes on, but each task begins afresh. */
-    private void noteUnkeptData() {
-        boolean mounted = Stream.concat(
-                        service.get("volumes").items().stream()
-                                .map(mount -> mount.get("target").text()),
-                        service.get("tmpfs").texts().stream().map(path -> path.split(":", 2)[0]))
-                .anyMatch(image::hasDataAt);
-        boolean cache = ImageFacts.shortName(image.name()).matches("redis|valkey")
-                && !Service.commandLine(service.yaml()).contains("--appendonly yes");
-        if (!mounted
-                && !cache
-                && !image.dataFolders().isEmpty()
-                && !service.isJob()
-                && !service.get("environment").has("PGDATA")) {
-            notes.add(
-                    service.yaml(),
-                    "its data below " + image.dataFolders().get(0)
-                            + " is lost whenever it restarts; a named volume keeps it");
+    /**
+     * Compose restarts the same container and hands its anonymous volumes on, but each task begins afresh. A service
+     * that runs without one gets none: the restart for it would lose what it has.
+     */
+    private void keepDataOfImage() {
+        if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
+            return;
+        }
+        boolean isNew = new EarlierData(target.present()).app(service).isEmpty();
+        List<String> kept = volumes().anonymousPaths();
+        List<String> mounted = Stream.concat(
+                        targets(".*"), service.get("tmpfs").texts().stream().map(path -> path.split(":", 2)[0]))
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (String path : Stream.concat(
+                        kept.stream(), (isNew ? target.dataFolders(image) : image.dataFolders()).stream())
+                .toList()) {
+            Mount mount = new Mount(service, service.yaml(), path, false, List.of(new Mount.Use(service, true)));
+            if (kept.contains(path)
+                    ? mounted.contains(path)
+                    : mounted.stream().anyMatch(other -> ImageFacts.overlap(path, other))
+                            || service.get("environment").has("PGDATA")) {
+                continue;
+            }
+            mounted.add(path);
+            if (kept.contains(path)
+                    || (isNew && mount.isExclusive() && !draft.get("everyNode").flag(false))) {
+                volumes().anonymous(mount);
+            } else {
+                notes.add(
+                        service.yaml(),
+                        "its data below " + path
+                                + " is lost whenever it restarts; a named volume keeps"
+                                + " it, and 'x-slipway: {movable: true}' accepts that");
+            }
         }
     }
 
-    private EarlierData earlier() {
-        return new EarlierData(target.present());
+    /** Some servers keep their data under the name of their host. A service that runs without one is not restarted. */
+    private void keepHostName() {
+        boolean hasData = draft.get("container/volumes").items().stream()
+                .anyMatch(one -> one.get("persistent").isObject()
+                        || (!one.at("named", "shared").flag(true)
+                                && one.get("mode").text("").equals("RW")));
+        boolean had = new EarlierData(target.present())
+                .app(service)
+                .map(app -> app.at("container", "docker", "parameters").items().stream()
+                        .anyMatch(one -> one.get("key").text("").equals("hostname")))
+                .orElse(true);
+        if (hasData
+                && had
+                && service.isSingle()
+                && Stream.of("hostname", "network_mode", "uts").noneMatch(service::has)) {
+            draft.parameter("hostname", service.id().replaceFirst(".*/", ""), service.yaml());
+        }
     }
 
-    private void tmpfs(Yaml mount) {
-        Yaml options = mount.get("tmpfs");
+    private void tmpfs(Mount mount) {
+        Yaml options = mount.at().get("tmpfs");
         notes.others(options, "size mode");
         draft.parameter(
                 "tmpfs",
-                mount.get("target").text()
-                        + (isReadOnly(mount) ? ":ro" : ":rw")
+                mount.path()
+                        + (mount.readOnly() ? ":ro" : ":rw")
                         + (options.has("size") ? ",size=" + Quantities.mebibytes(options.get("size")) + "m" : "")
                         + (options.has("mode") ? ",mode=" + Quantities.mode(options.get("mode")) : ""),
-                mount);
+                mount.at());
     }
 
     /** Below a bind mount, as for node_modules, it is to show the image's files. Copies leave those visible. */
-    private void anonymous(Yaml mount) {
-        String path = mount.get("target").text();
-        boolean uncovers = service.get("volumes").items().stream()
-                .anyMatch(other -> other.get("type").text().equals("bind")
-                        && path.startsWith(other.get("target").text() + "/"));
+    private void anonymous(Mount mount) {
+        boolean uncovers = targets("bind").anyMatch(other -> mount.path().startsWith(other + "/"));
         if (uncovers && canMountOwnFiles()) {
-            draft.parameter("volume", path, mount);
+            draft.parameter("volume", mount.path(), mount.at());
         } else if (!uncovers && !service.isJob()) {
-            String name = virtualName(service.id().replaceFirst(".*/", "") + path.replaceAll("[^A-Za-z0-9-]", "."));
-            if (service.isSingle() && (earlier().isInEngine(name) || isNewInVirtualEngine(mount))) {
-                ofEngine(mount, name, Yaml.nothing(mount.place()));
-            } else {
-                persistent(mount, DEFAULT_MIB);
-            }
+            volumes().anonymous(mount);
         }
     }
 
-    /** Not under a policy, which would have to allow the engine's volume. */
-    private boolean isNewInVirtualEngine(Yaml mount) {
-        return !target.isConfined()
-                && !earlier().isPersistent(service, mount)
-                && !earlier().isPersistent(mount.get("source").text())
-                && target.virtualEngine()
-                        .filter(engine -> !engine.mayHaveData(
-                                service.id(), mount.get("target").text()))
-                        .isPresent();
-    }
-
-    /** Not Compose's name for it: the same database may be running there. */
-    private String virtualName(String volume) {
-        return "slipway_" + engineName(volume);
-    }
-
-    private void named(Yaml mount, Yaml declared) {
-        notes.others(declared, "name external driver driver_opts");
-        notes.others(declared.get(Service.EXTENSION), "size");
-        Yaml size = declared.get(Service.EXTENSION, "size");
-        String source = mount.get("source").text();
-        String name = name(declared, isExternal(declared) ? source : engineName(source));
-        boolean ordinary = !isExternal(declared) && !declared.has("driver_opts") && isLocalDriver(declared);
-        boolean ofEngine = !ordinary || isShared(mount) || earlier().isInEngine(name);
-        if ((ordinary && earlier().isInEngine(virtualName(source))) || (!ofEngine && isNewInVirtualEngine(mount))) {
-            ofEngine(mount, virtualName(source), declared);
-            return;
-        }
-        earlier().requireSameData(service, mount, ofEngine);
-        if (ofEngine) {
-            ofEngine(mount, name, declared);
-            return;
-        }
-        draft.label(EarlierData.LABEL + source, mount.get("target").text(), mount);
-        if (declared.has("name")) {
-            notes.add(
-                    declared.get("name"),
-                    "'name' has no effect: the volume belongs to its app; 'external: true' uses the engine's volume");
-        }
-        persistent(mount, size.isNull() ? DEFAULT_MIB : Quantities.mebibytes(size));
-    }
-
-    private boolean isShared(Yaml mount) {
-        return !service.isSingle() || isReadOnly(mount) || uses(mount).count() > 1;
-    }
-
-    private Stream<Yaml> uses(Yaml mount) {
-        return project.services().values().stream()
-                .flatMap(other -> other.get("volumes").items().stream())
-                .filter(other ->
-                        other.get("source").text().equals(mount.get("source").text()));
-    }
-
-    private String engineName(String volume) {
-        return target.group().substring(1).replace('/', '_') + "_" + volume;
-    }
-
-    private String engineName(Path folder) {
-        return engineName(Ids.of(project.folder().relativize(folder).toString()));
-    }
-
-    private static boolean isLocalDriver(Yaml declared) {
-        return declared.get("driver").text().matches("|local");
-    }
-
-    private void persistent(Yaml mount, long sizeMib) {
-        add(mount, "persistent", Json.object().with("size", sizeMib));
-    }
-
-    private void ofEngine(Yaml mount, String name, Yaml declared) {
-        Map<String, Json> options = new TreeMap<>();
-        options.put("dvdi/driver", Json.of(declared.get("driver").text("local")));
-        declared.get("driver_opts").fields().forEach((key, value) -> options.put("dvdi/" + key, Json.of(value.text())));
-        if (draft.get("container/volumes").items().stream()
-                .anyMatch(one -> one.at("external", "name").text("").equals(name))) {
-            // An app can list a volume only once.
-            draft.parameter(
-                    "volume", name + ":" + mount.get("target").text() + (isReadOnly(mount) ? ":ro" : ""), mount);
-        } else {
-            add(
-                    mount,
-                    "external",
-                    Json.object()
-                            .with("provider", "dvdi")
-                            .with("name", name)
-                            .with("shared", true)
-                            .with("options", Json.object(options)));
-        }
-        keepOneWriter(mount);
-        String where = "";
-        if (!target.isLocal()
-                && isLocalDriver(declared)
-                && !declared.get("driver_opts", "type").text().matches("nfs4?|cifs")) {
-            Optional<String> node = service.get("deploy").has("placement") ? Optional.empty() : target.sharedNode();
-            node.map(host -> Json.texts(List.of("hostname", "IS", host)))
-                    .filter(rule -> !draft.get("constraints").items().contains(rule))
-                    .ifPresent(rule -> draft.add("constraints", rule, mount));
-            where = node.map(host -> "; all its users run on " + host)
-                    .orElse("; each node has its own, so constrain its users to one");
-        }
-        notes.add(
-                mount,
-                "this is the engine's volume " + name + ", which 'slipway volume' and --wipe do not cover" + where);
-    }
-
-    private void bind(Yaml mount) {
-        Path source = Path.of(mount.get("source").text());
-        boolean own = Quantities.flag(mount.get(Project.OWN_PATH));
-        Yaml create = mount.get("bind", "create_host_path");
+    private void bind(Mount mount) {
+        Yaml at = mount.at();
+        Path source = Path.of(at.get("source").text());
+        boolean own = Quantities.flag(at.get(Project.OWN_PATH));
+        Yaml create = at.get("bind", "create_host_path");
         if (!create.isNull() && !Quantities.flag(create) && (own || target.isLocal()) && !Files.exists(source)) {
-            throw mount.wrong(source + " does not exist, and create_host_path is false");
+            throw at.wrong(source + " does not exist, and create_host_path is false");
         }
         if (target.isConfined() && source.toString().matches("/etc/(localtime|timezone)")) {
-            notes.add(mount, source + " is not mounted under a policy; the variable TZ sets a time zone");
+            notes.add(at, source + " is not mounted under a policy; the variable TZ sets a time zone");
         } else if (!own) {
-            hostPath(mount);
+            hostPath(mount, source);
             if (!target.isLocal()) {
-                notes.add(mount, source + " is the path on the node that runs the task, not on this machine");
+                notes.add(at, source + " is the path on the node that runs the task, not on this machine");
             }
-        } else if (canMountOwnFiles()) {
-            if (!isConfiguration(mount, source) || !copy(mount)) {
-                hostPath(mount);
-            }
-        } else if (hasNoContent(source) || isData(mount, source)) {
-            insteadOfFolder(mount, source);
-        } else if (!copy(mount)) {
-            String cause = source + " cannot be copied: it is unreadable, or exceeds " + Copies.LIMIT;
-            if (!service.has("build")
-                    || !source.startsWith(service.get("build", "context").text())) {
-                throw mount.wrong(cause + "; use a named volume for data, or build the files into the image");
-            }
-            notes.add(
-                    mount,
-                    cause
-                            + ". It is not mounted: the service has the files of its build, and"
-                            + " what it writes there is not kept");
+        } else if (!canMountOwnFiles()) {
+            onCluster(mount, source);
+        } else if (!(mount.isNeverWritten() && Files.isRegularFile(source) && copy(mount))) {
+            hostPath(mount, source); // a copy is part of the version, so a change is released and can be rolled back
         }
     }
 
-    /** A run on the laptop fills such a folder, which must not replace the cluster's data. */
-    private boolean isData(Yaml mount, Path source) {
-        return Files.isDirectory(source)
-                && (earlier().isPersistent(service, mount)
-                        || earlier().isInEngine(engineName(source))
-                        || (image.isDatabase()
-                                && !isReadOnly(mount)
-                                && image.hasDataAt(mount.get("target").text())));
+    /** What any service that mounts the source says that it is; empty if none does. */
+    private static String choice(Mount mount) {
+        return mount.uses().stream()
+                .map(Mount.Use::service)
+                .flatMap(user -> user.get(FIELDS).items().stream()
+                        .filter(one -> one.get("source")
+                                .text()
+                                .equals(mount.at().get("source").text()))
+                        .map(one -> user.get(
+                                        Service.EXTENSION,
+                                        CHOICES,
+                                        one.get("target").text())
+                                .text()))
+                .max(String::compareTo)
+                .orElse("");
     }
 
-    private void insteadOfFolder(Yaml mount, Path source) {
-        notes.add(
-                mount,
-                source + (hasNoContent(source) ? " is missing or empty" : " has data that is not copied")
-                        + ", so a volume in the cluster takes its place");
-        if (earlier().isInEngine(engineName(source))) {
-            ofEngine(mount, engineName(source), Yaml.nothing(mount.place()));
-        } else if (uses(mount).allMatch(Mounts::isReadOnly)) {
+    private static String saying(Mount mount, String choice) {
+        return "'x-slipway: {mounts: {" + mount.path() + ": " + choice + "}}'";
+    }
+
+    /** Unless the file says what it is, a folder stays what it was, and a write is either kept or refused. */
+    private void onCluster(Mount mount, Path source) {
+        String choice = choice(mount);
+        boolean empty = hasNoContent(source);
+        if (choice.equals("volume")) {
+            if (Files.isRegularFile(source)) {
+                throw mount.at()
+                        .wrong(source + " is a file, and a volume is a folder; put it into one, and mount that");
+            }
+            volumes().insteadOf(mount, source, !empty);
+        } else if (choice.isEmpty()
+                && !Files.isRegularFile(source)
+                && (volumes().replaces(mount, source) || (empty && !mount.isNeverWritten()))) {
+            notes.add(
+                    mount.at(),
+                    source + (empty ? " is missing or empty" : " has data that is not copied")
+                            + ", so a volume in the cluster takes its place"
+                            + (empty ? "" : "; " + saying(mount, "copy") + " deploys its files instead"));
+            volumes().insteadOf(mount, source, false);
+        } else if (empty) {
+            notes.add(mount.at(), source + " is missing or empty, so an empty folder takes its place");
             tmpfs(mount);
-        } else if (isShared(mount)) {
-            ofEngine(mount, engineName(source), Yaml.nothing(mount.place()));
+        } else if (choice.isEmpty()
+                && !mount.readOnly()
+                && Files.isDirectory(source)
+                && image.dataFolders().stream().anyMatch(folder -> ImageFacts.overlap(folder, mount.path()))) {
+            throw mount.at()
+                    .wrong("the image keeps data at " + mount.path() + ", and " + source + " has files. "
+                            + saying(mount, "volume")
+                            + " fills a volume with them once; with 'copy' each"
+                            + " task gets them, and what it writes is dropped");
         } else {
-            persistent(mount, DEFAULT_MIB);
+            copyToCluster(mount, source, choice.isEmpty() && !mount.readOnly());
+        }
+    }
+
+    private void copyToCluster(Mount mount, Path source, boolean mayWrite) {
+        boolean built = service.has("build")
+                && source.startsWith(service.get("build", "context").text());
+        boolean code =
+                (built && source.equals(Path.of(service.get("build", "context").text())))
+                        || service.get(FIELDS).items().stream()
+                                .anyMatch(other -> other.get("type").text().equals("volume")
+                                        && !other.has("source")
+                                        && other.get("target").text().startsWith(mount.path() + "/"));
+        if (!copy(mount)) {
+            String cause = source + " cannot be copied: it is unreadable, or exceeds " + Copies.LIMIT;
+            if (!built || (mayWrite && !code)) {
+                throw mount.at()
+                        .wrong(cause + "; use a named volume for data, or " + saying(mount, "volume")
+                                + (built
+                                        ? ". With 'copy' the service has the files of its build"
+                                        : "; or build the files into the image"));
+            }
+            notes.add(
+                    mount.at(),
+                    cause + ". It is not mounted: the service has the files of its build, and"
+                            + " what it writes there is not kept");
+        } else if (mayWrite && code) {
+            notes.add(
+                    mount.at(),
+                    mount.path() + " gets a copy, and nothing written there is kept; add :ro,"
+                            + " or use a named volume for data");
+        } else if (mayWrite) {
+            draft.parameter("label", READ_ONLY_LABEL + mount.path() + "=true", mount.at());
+            if (Files.isDirectory(source)) {
+                draft.parameter("tmpfs", mount.path() + ":ro,mode=0755", mount.at());
+            }
+            notes.add(
+                    mount.at(),
+                    mount.path() + " gets a copy that cannot be written; add :ro, or "
+                            + saying(mount, Files.isDirectory(source) ? "volume" : "copy")
+                            + (Files.isDirectory(source) ? " for data" : " if writes may be dropped"));
         }
     }
 
     private boolean canMountOwnFiles() {
         return target.isLocal() && !target.isConfined();
-    }
-
-    /** A copy is part of the version, so a change is released and can be rolled back. But writes to it are lost. */
-    private boolean isConfiguration(Yaml mount, Path source) {
-        return uses(mount).allMatch(Mounts::isReadOnly) && Files.isRegularFile(source);
     }
 
     private static boolean hasNoContent(Path source) {
@@ -298,50 +292,19 @@ record Mounts(
         }
     }
 
-    private boolean copy(Yaml mount) {
-        boolean copied = copies.addMount(
-                mount,
-                Stream.of("volumes", "configs", "secrets")
+    private boolean copy(Mount mount) {
+        return copies.addMount(
+                mount.at(),
+                Stream.of(FIELDS, "configs", "secrets")
                         .flatMap(field -> service.get(field).items().stream())
                         .map(other -> other.get("target").text())
                         .collect(Collectors.toSet()));
-        if (copied && !isReadOnly(mount)) {
-            notes.add(
-                    mount,
-                    mount.get("target").text()
-                            + " gets a copy, and nothing written there is kept; add :ro,"
-                            + " or use a named volume for data");
+    }
+
+    private void hostPath(Mount mount, Path source) {
+        mount.addTo(draft, "hostPath", Json.of(source.toString()));
+        if (!Files.isRegularFile(source)) {
+            mount.keepOneWriter(draft);
         }
-        return copied;
-    }
-
-    private void hostPath(Yaml mount) {
-        add(mount, "hostPath", Json.of(mount.get("source").text()));
-        if (!Files.isRegularFile(Path.of(mount.get("source").text()))) {
-            keepOneWriter(mount);
-        }
-    }
-
-    /** Two versions of a database must never have its folder at once. */
-    private void keepOneWriter(Yaml mount) {
-        if (service.isSingle()
-                && !isReadOnly(mount)
-                && !service.get("deploy", "update_config").has("order")) {
-            draft.stopBeforeStart(mount);
-        }
-    }
-
-    private void add(Yaml mount, String kind, Json source) {
-        draft.add(
-                "container/volumes",
-                Json.object()
-                        .with("containerPath", mount.get("target").text())
-                        .with("mode", isReadOnly(mount) ? "RO" : "RW")
-                        .with(kind, source),
-                mount);
-    }
-
-    private static boolean isReadOnly(Yaml mount) {
-        return Quantities.flag(mount.get("read_only"));
     }
 }

@@ -24,16 +24,19 @@ public interface Target {
     /** How much {@code cpus} or {@code mem} all its agents have. */
     double total(String resource);
 
-    /** The engine of a local cluster, if it runs in a machine of Lima. */
-    default Optional<VirtualEngine> virtualEngine() {
-        return Optional.empty();
+    /** The volumes of the group. */
+    GroupVolumes volumes();
+
+    /** The {@code VOLUME}s of an image. Finding them may take a pull, so it is only asked for new services. */
+    default List<String> dataFolders(ImageFacts image) {
+        return image.dataFolders();
     }
 
     /** The load balancer, if there is one. */
     Optional<Edge> edge();
 
-    /** The node for services that share a volume, if one is known. */
-    Optional<String> sharedNode();
+    /** The node for services that share a volume of the engine, if one is known. */
+    Optional<String> sharedNode(String volume);
 
     /** The image that a build results in. */
     ImageFacts image(Build build);

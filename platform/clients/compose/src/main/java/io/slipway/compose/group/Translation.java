@@ -5,6 +5,7 @@ import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Quantities;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.yaml.Place;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +44,8 @@ public final class Translation {
     private final Map<String, ImageFacts> built = new HashMap<>();
     private final Map<String, Place> places = new HashMap<>();
     private final List<Json> apps = new ArrayList<>();
+    private final List<WantedVolume> wanted = new ArrayList<>();
+    private final Set<String> replaced = new TreeSet<>();
     private final List<Json> jobs = new ArrayList<>();
     private final List<PublishedPort> published = new ArrayList<>();
 
@@ -82,6 +86,16 @@ public final class Translation {
                 .toList();
     }
 
+    /** Those of the {@link #orphans} that write to the mounts of new services, and have to stop before these start. */
+    public Set<String> replaced() {
+        return Collections.unmodifiableSet(replaced);
+    }
+
+    /** The mounts that get empty volumes, unless earlier data is found for them. */
+    public List<WantedVolume> wanted() {
+        return List.copyOf(wanted);
+    }
+
     /** Where clients will reach the services. */
     public List<PublishedPort> published() {
         return List.copyOf(published);
@@ -117,7 +131,10 @@ public final class Translation {
         for (int i = 0; i < services.size(); i++) {
             Service service = services.get(i);
             Draft draft = drafts.get(i);
-            new EarlierData(target.present()).requireOneWriter(service, draft, orphans());
+            new EarlierData(target.present())
+                    .replacedBy(service, draft, orphans())
+                    .forEach(replaced::add);
+            wanted.addAll(draft.wanted());
             List<Json> list = service.isJob() ? jobs : apps;
             String prefix = (service.isJob() ? "/releaseJobs(" : "/apps(") + list.size() + ")";
             draft.places().forEach((path, place) -> places.put(prefix + path, place));
@@ -167,7 +184,7 @@ public final class Translation {
         notes.attempt(new Scheduling(service, draft, target, notes)::translate);
         Copies copies = new Copies(draft, target, notes);
         notes.attempt(() -> copies.addGrants(service, project));
-        notes.attempt(new Mounts(service, image, draft, copies, project, target, notes)::translate);
+        notes.attempt(() -> new Mounts(service, image, draft, copies, project, target, notes).translate(services));
         new Networking(service, draft, target, notes, published)
                 .translate(Stream.concat(image.ports().stream(), mentions.of(service).stream())
                         .toList());
@@ -182,7 +199,14 @@ public final class Translation {
         }
 
         order(service, draft);
-        Yaml overlay = service.get(Service.EXTENSION).without("job").without("id");
+        if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
+            draft.label(DataUse.MOVABLE_LABEL, "true", service.get(Service.EXTENSION, "movable"));
+        }
+        Yaml overlay = service.get(Service.EXTENSION)
+                .without("movable")
+                .without(Mounts.CHOICES)
+                .without("job")
+                .without("id");
         if (!overlay.fields().isEmpty()) {
             notes.others(
                     overlay,

@@ -3,6 +3,7 @@ package io.slipway.compose.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,11 +30,10 @@ class TranslationTest {
 
     private final Notes notes = new Notes();
 
-    private record Cluster(
-            boolean isLocal, boolean isConfined, List<Json> present, Optional<VirtualEngine> virtualEngine)
+    private record Cluster(boolean isLocal, boolean isConfined, List<Json> present, GroupVolumes volumes)
             implements Target {
         Cluster(boolean isLocal, boolean isConfined, List<Json> present) {
-            this(isLocal, isConfined, present, Optional.empty());
+            this(isLocal, isConfined, present, GroupVolumes.NONE);
         }
 
         Cluster(boolean isLocal, boolean isConfined) {
@@ -60,7 +61,7 @@ class TranslationTest {
         }
 
         @Override
-        public Optional<String> sharedNode() {
+        public Optional<String> sharedNode(String volume) {
             return Optional.of("node-1");
         }
 
@@ -177,10 +178,77 @@ class TranslationTest {
     }
 
     @Test
-    void servicesThatShareAVolumeShareANode() {
-        assertThat(apps(INSTALLED, "a: {image: i, volumes: ['data:/a']}\nb: {image: i, volumes: ['data:/b:ro']}"))
+    void servicesShareAVolumeByItsNameOnceTheUpgradeIsFinalized() {
+        String services = "a: {image: i, volumes: ['data:/a']}\nb: {image: i, volumes: ['data:/b:ro']}";
+        Target earlier = new Cluster(false, false, List.of(), new GroupVolumes(List.of(), Set.of(), false, false));
+        List<Json> before = apps(earlier, services);
+        assertThat(before)
                 .hasSize(2)
                 .allSatisfy(app -> assertThat(plain(app)).contains("name:shop_data", "[[hostname,IS,node-1]]"));
+
+        Translation unnamed = translate(new Cluster(false, false, before), services);
+        assertThat(unnamed.group().get("apps").items())
+                .as("until it has the name")
+                .isEqualTo(before);
+        assertThat(unnamed.wanted()).hasSize(2).allMatch(one -> one.engines().contains("shop_data"));
+        assertThat(apps(new Cluster(false, false, before, GroupVolumes.NONE.with(Set.of("/shop/data"))), services))
+                .hasSize(2)
+                .allSatisfy(app ->
+                        assertThat(plain(app)).contains("named:{name:data").doesNotContain("node-1"));
+    }
+
+    @Test
+    void aWriterStopsBeforeItsNextVersionUnlessTheFileShowsThatItNeedNot() {
+        String api = "a: {image: i, volumes: ['data:/a']}\nb: {image: i, volumes: ['data:/b']";
+        assertThat(plain(apps(TEAM, api + "}").get(0))).contains("minimumHealthCapacity:0");
+        assertThat(plain(apps(TEAM, api + ", scale: 2}").get(0)))
+                .contains("shared:true")
+                .doesNotContain("upgradeStrategy");
+        assertThat(app(TEAM, "volumes: ['data:/a'], deploy: {update_config: {order: start-first}}"))
+                .contains("shared:true")
+                .doesNotContain("upgradeStrategy");
+    }
+
+    @Test
+    void aNewServiceKeepsTheVolumeOfItsImage() {
+        assertThat(plain(apps(TEAM, "db: {image: mysql}").get(0)))
+                .contains("containerPath:/var/lib/mysql,mode:RW,persistent", "key:hostname,value:db");
+        assertThat(plain(apps(after("db: {image: mysql}"), "db: {image: unknown}")
+                        .get(0)))
+                .contains("persistent");
+        assertThat(plain(apps(after("db: {image: unknown}"), "db: {image: mysql}")
+                        .get(0)))
+                .doesNotContain("persistent");
+        assertThat(plain(apps(TEAM, "db: {image: mysql, x-slipway: {movable: true}}")
+                        .get(0)))
+                .doesNotContain("persistent");
+    }
+
+    @Test
+    void aWriteToAFolderOfTheProjectIsKeptOrRefused() throws IOException {
+        write("uploads/README", "text");
+        String volumes = "volumes: ['./uploads:/up']";
+        assertThat(app(TEAM, volumes)).contains("read-only-copy:/up=true", "key:tmpfs,value:/up:ro");
+        assertThat(app(TEAM, volumes + ", x-slipway: {mounts: {/up: copy}}"))
+                .contains("/up/README")
+                .doesNotContain("read-only");
+        assertThat(translate(TEAM, "a: {image: i, " + volumes + ", x-slipway: {mounts: {/up: volume}}}")
+                        .wanted()
+                        .get(0)
+                        .folder())
+                .contains(folder.resolve("uploads"));
+        assertThatThrownBy(() -> app(TEAM, volumes + ", x-slipway: {mounts: {/typo: volume}}"))
+                .hasMessageContaining("/typo");
+        assertThatThrownBy(() -> apps(TEAM, "db: {image: mysql, volumes: ['./uploads:/var/lib/mysql']}"))
+                .hasMessageContaining("fills a volume with them once");
+    }
+
+    private static Volume own(String app, String path, String... names) {
+        return new Volume(Json.object()
+                .with("app", app)
+                .with("path", path)
+                .with("instance", 0)
+                .with("names", Json.texts(List.of(names))));
     }
 
     @Test
@@ -243,16 +311,22 @@ class TranslationTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "pg: {image: i, volumes: ['data:/d']} | keeps it with 'x-slipway: {id: db}'",
-                "db: {image: i, volumes: ['data:/e']} | slipway volume restore",
-                "db: {image: i, volumes: ['data:/d'], scale: 2} | unpack it into the engine's volume",
-                "db: {image: i, volumes: ['other:/d']} | would get the data of 'data'",
-                "pg: {image: i, volumes: ['/srv:/s']} | /shop/db has left the file, but still writes"
+                "pg: {image: i, volumes: ['data:/d']} | named:{name:data,size:256,shared:false} | 1",
+                "db: {image: i, volumes: ['data:/e']} | named:{name:data,size:256,shared:false} | 0",
+                "db: {image: i, volumes: ['data:/d'], scale: 2} | named:{name:data,size:256,shared:true} | 0",
+                "db: {image: i, volumes: ['other:/d']} | named:{name:other | 0",
+                "db: {image: i, volumes: ['data:/d', 'other:/e']} | /d,mode:RW,persistent | 0",
+                "pg: {image: i, volumes: ['/srv:/s']} | hostPath | 1"
             })
-    void refusesAnEditThatWouldPartAVolumeFromItsData(String edited, String advice) {
-        Target deployed = after("db: {image: i, volumes: ['data:/d', '/srv:/s']}");
-
-        assertThatThrownBy(() -> apps(deployed, edited)).hasMessageContainingAll("c.yaml:2", advice);
+    void dataFollowsTheNameOfItsVolume(String edited, String mount, int replaced) {
+        Target deployed = new Cluster(
+                false,
+                false,
+                apps(INSTALLED, "db: {image: i, volumes: ['data:/d', '/srv:/s']}"),
+                new GroupVolumes(List.of(own("/shop/db", "/d", "/shop/data")), Set.of(), true, false));
+        Translation next = translate(deployed, edited);
+        assertThat(plain(next.group())).contains(mount);
+        assertThat(next.replaced()).hasSize(replaced);
     }
 
     @Test
@@ -268,14 +342,16 @@ class TranslationTest {
     @Test
     void dataStaysWhereItIsWhenAUserLeavesOrTheLocalFolderFills() throws IOException {
         String first = "a: {image: i, volumes: ['data:/d', './own:/o', './both:/b']}\n";
-        Target deployed = after(first + "b: {image: i, volumes: ['data:/d', './both:/b']}");
+        Target deployed = new Cluster(
+                false,
+                false,
+                apps(INSTALLED, first + "b: {image: i, volumes: ['data:/d', './both:/b']}"),
+                GroupVolumes.NONE.with(Set.of("/shop/data", "/shop/folder.both")));
         write("own/file", "from a run on the laptop");
         write("both/file", "from a run on the laptop");
 
-        assertThat(apps(deployed, first)).containsExactly(deployed.present().get(0));
-        assertThat(plain(apps(TEAM, "db: {image: mysql, volumes: ['./own:/var/lib/mysql']}")
-                        .get(0)))
-                .contains("persistent")
+        assertThat(plain(apps(deployed, first).get(0)))
+                .contains("name:data", "/o,mode:RW,persistent", "name:folder.both")
                 .doesNotContain("files");
     }
 
@@ -363,7 +439,7 @@ class TranslationTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "image: mysql | /var/lib/mysql is lost whenever it restarts",
+                "image: mysql, scale: 2 | /var/lib/mysql is lost whenever it restarts",
                         "image: i, dns: 192.0.2.1 | 'dns' has no effect",
                 "image: i, volumes: ['/etc/localtime:/etc/localtime:ro'] | the variable TZ",
                         "image: i, volumes: ['data:ro'] | 'ro' is not absolute",
@@ -409,8 +485,8 @@ class TranslationTest {
                 .hasMessageContaining(cause);
     }
 
-    private static Target mac(List<Json> present, VirtualEngine.PersistentVolume... kept) {
-        return new Cluster(true, false, present, Optional.of(new VirtualEngine(List.of(kept))));
+    private static Target mac(List<Json> present, Volume... kept) {
+        return new Cluster(true, false, present, new GroupVolumes(List.of(kept), Set.of(), true, true));
     }
 
     @Test
@@ -420,13 +496,11 @@ class TranslationTest {
         List<Json> inEngine = apps(mac(List.of()), "a: {image: i, " + volumes + "}");
 
         assertThat(plain(inEngine.get(0)))
-                .contains("name:slipway_shop_data", "name:slipway_shop_a.more")
+                .contains("named:{name:data", "named:{name:a.more")
                 .doesNotContain("persistent");
-        assertThat(app(mac(inEngine), "scale: 2, " + volumes)).contains("name:slipway_shop_data");
+        assertThat(app(mac(inEngine), "scale: 2, " + volumes)).contains("named:{name:data");
         assertThat(app(mac(inFolders), volumes)).isEqualTo(plain(inFolders.get(0)));
-        assertThat(app(mac(List.of(), new VirtualEngine.PersistentVolume("/shop/a", "/db")), volumes))
-                .contains("containerPath:/db,mode:RW,persistent", "name:slipway_shop_a.more");
-        assertThatThrownBy(() -> app(mac(inFolders), "volumes: ['data:/moved']"))
-                .hasMessageContaining("would be empty");
+        assertThat(app(mac(List.of(), own("/shop/a", "/db")), volumes))
+                .contains("containerPath:/db,mode:RW,persistent", "named:{name:a.more");
     }
 }

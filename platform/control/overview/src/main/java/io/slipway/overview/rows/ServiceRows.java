@@ -3,6 +3,7 @@ package io.slipway.overview.rows;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.NodeCoverage;
@@ -254,7 +255,8 @@ public final class ServiceRows {
                 .json()
                 .put("framework", snapshot.frameworkId().orElse(""))
                 .put("configuredAt", Timestamps.format(spec.versionInfo().lastConfigChangeAt()))
-                .put("resident", spec.isResident());
+                .put("resident", spec.isResident())
+                .put("mountsData", DataUse.of(spec).bindsToNodes());
         snapshot.coverage(spec).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
         snapshot.queued(id).ifPresent(item -> json.set("queue", queue(item)));
         json.set(

@@ -3,7 +3,9 @@ package io.slipway.overview.volumes;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.mesosapi.agent.VolumeCalls;
 
-/** The steps of a {@link Transfer} that move bytes to an agent. Each blocks, and fails when the transfer is cancelled. */
+/**
+ * The steps of a {@link Transfer} that move bytes to an agent. Each blocks, and fails when the transfer is cancelled.
+ */
 record Copying(Transfer transfer) {
     /** Closes the reading session. */
     void copy(String what, AgentVolumes.Session reading, AgentVolumes.Session writing) {

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the nodes whether their engines have a volume of some name, such as one that {@code docker compose} has left. */
+/**
+ * Asks the nodes whether their engines have a volume of some name, such as one that {@code docker compose} has left.
+ */
 record EngineSearch(VolumeCatalog catalog) {
     private static final long WAIT_SECONDS = 15;
 

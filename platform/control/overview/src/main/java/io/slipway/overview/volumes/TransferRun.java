@@ -165,7 +165,8 @@ final class TransferRun {
             throw new ApiError(
                     409,
                     "it is on " + volume.hostname()
-                            + "; move it with 'slipway volume move', or if that node is gone, first run 'slipway node remove "
+                            + "; move it with 'slipway volume move', or if that"
+                            + " node is gone, first run 'slipway node remove "
                             + volume.agentId() + "'");
         }
         return volume.engine() == null

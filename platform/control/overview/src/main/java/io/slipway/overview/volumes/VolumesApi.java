@@ -134,7 +134,8 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     /** The id of a volume, and its new full name. */
     private record Renaming(String id, String name) {}
 
-    private record Listing(List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings) {}
+    private record Listing(
+            List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings, boolean named) {}
 
     /** @param agents finds the API of an agent by its id */
     public VolumesApi(
@@ -178,17 +179,20 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Predicate<String> on =
                 agent -> request.query().first("agentId").orElse(agent).equals(agent);
         return catalog.find(path, request.query().flag("usage", true), on)
-                .thenApply(found -> json(new Listing(
-                        found.items().stream()
-                                .map(VolumeCatalog.Item::row)
-                                .filter(row -> sight.sees(row.app()))
-                                .toList(),
-                        running().stream()
-                                .filter(one -> one.app().isWithin(path)
-                                        && sight.sees(one.app().toString()))
-                                .map(Transfer::status)
-                                .toList(),
-                        found.warnings())));
+                .thenCombine(
+                        catalog.scheduler().volumes(all -> all.naming().isPossible()),
+                        (found, named) -> json(new Listing(
+                                found.items().stream()
+                                        .map(VolumeCatalog.Item::row)
+                                        .filter(row -> sight.sees(row.app()))
+                                        .toList(),
+                                running().stream()
+                                        .filter(one -> one.app().isWithin(path)
+                                                && sight.sees(one.app().toString()))
+                                        .map(Transfer::status)
+                                        .toList(),
+                                found.warnings(),
+                                named)));
     }
 
     private synchronized List<Transfer> running() {

@@ -133,9 +133,17 @@ public final class InPlaceChanges {
     }
 
     /** Whether its only instance has to stop before the next one starts on the same node. */
-    public static boolean keepsNodeAlone(RunSpec app) {
+    private static boolean keepsNodeAlone(RunSpec app) {
         DataUse use = DataUse.of(app);
         return use.writesAlone() && use.bindsToNodes();
+    }
+
+    /** Whether such an instance has to run on, because its agent lacks the next image. */
+    public boolean awaitsImage(RunSpec app, Instance instance) {
+        return keepsNodeAlone(app)
+                && app.instances() > 0
+                && !instance.isMoving()
+                && obstacle(app, instance).isPresent();
     }
 
     /** The apps and pods that deployments change in place. */

@@ -21,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds who uses a volume: by the present definitions, and by those that tasks were started with. On the owner's loop. */
+/**
+ * Finds who uses a volume: by the present definitions, and by those that tasks were started with. On the owner's loop.
+ */
 public final class VolumeUsers {
     private final SchedulerCore core;
     private final Supplier<Optional<VolumeGuests>> jobs;

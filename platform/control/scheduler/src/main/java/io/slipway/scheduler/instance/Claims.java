@@ -82,7 +82,9 @@ public final class Claims {
                         new DataLocation(first.agentId(), first.hostname(), first.ports(), name(app, ids), existing));
     }
 
-    /** The id under which the disk of a named volume is claimed. With another size, a new claim replaces the old one. */
+    /**
+     * The id under which the disk of a named volume is claimed. With another size, a new claim replaces the old one.
+     */
     public static String booking(VolumeLocation volume) {
         return volume.persistenceId() + " " + volume.sizeMb();
     }

@@ -64,7 +64,8 @@ final class StagedRequests {
             DataUse.of(app).exclusive().stream().findFirst().ifPresent(volume -> {
                 throw ApiError.unprocessable(
                         app.id() + " cannot run in two versions, because both would write to " + volume
-                                + ". Use the strategy rolling, or set 'shared' of that volume if the program allows it.");
+                                + ". Use the strategy rolling, or set 'shared'"
+                                + " of that volume if the program allows it.");
             });
             core.deploymentOf(app.id())
                     .filter(other -> !Planner.onlyAutoscales(other))

@@ -223,7 +223,8 @@ public final class VolumeOperations {
                     throw new ApiError(
                             409,
                             user.id() + " also writes to " + String.join(", ", DataUse.leftByMove(user))
-                                    + " of its node, which is not moved; if it can do without that, give it 'movable: true'");
+                                    + " of its node, which is not moved; if it can"
+                                    + " do without that, give it 'movable: true'");
                 });
         Household household = Household.of(core, users, volumes.get(0));
         Optional<VolumeLocation> anchor =

@@ -23,7 +23,6 @@ import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.everynode.NodePlan;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.inplace.HostSeats;
-import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
@@ -490,10 +489,7 @@ public final class DeploymentReconciler {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
             if (app.isResident() && surplus-- <= 0) {
                 down |= restart(app, instance, down && serving.contains(instance.id()), reason);
-            } else if (!InPlaceChanges.keepsNodeAlone(app)
-                    || app.instances() == 0
-                    || instance.isMoving()
-                    || builder.inPlace().obstacle(app, instance).isEmpty()) {
+            } else if (!builder.inPlace().awaitsImage(app, instance)) {
                 dismiss(app, instance, reason);
             }
         }

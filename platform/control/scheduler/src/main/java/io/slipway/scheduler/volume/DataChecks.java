@@ -20,7 +20,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a change of definitions after which an app would have an empty volume in place of its data, or never start. */
+/**
+ * Refuses a change of definitions after which an app would have an empty volume in place of its data, or never start.
+ */
 public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
     /** @throws ApiError with the cause and the remedy */
     public void check(GroupChanges changes, ChangeReview review) {
@@ -59,36 +61,18 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                 .ifPresent(why -> refuse(app.id() + " could not start: " + why));
     }
 
+    /** A writer that comes in a later request waits for the first, which is how an app gets another name. */
     private void oneWriter(RunSpec app, List<RunSpec> changed) {
-        for (String key : writtenAlone(app)) {
-            Optional<VolumeLocation> volume = core.volumeTable().get(key);
-            Stream.concat(
-                            changed.stream(),
-                            volume.stream()
-                                    .flatMap(one -> users.definitions(one).stream())
-                                    .flatMap(other -> after.runSpec(other.id()).stream()))
-                    .filter(other ->
-                            !other.id().equals(app.id()) && writtenAlone(other).contains(key))
+        for (String name : DataUse.of(app).exclusive()) {
+            changed.stream()
+                    .filter(other -> !other.id().equals(app.id())
+                            && app.instances() > 0
+                            && other.instances() > 0
+                            && DataUse.of(other).exclusive().contains(name))
                     .findFirst()
-                    .ifPresent(
-                            other -> refuse(
-                                    app.id() + " and " + other.id() + " would both write to "
-                                            + volume.map(VolumeLocation::title).orElse(key)
-                                            + ". Remove one of them, which keeps the data; or set 'shared' of the volume if the programs allow that"));
+                    .ifPresent(other -> refuse(app.id() + " and " + other.id() + " would both write to " + name
+                            + "; set 'shared' of the volume if the programs allow that, or mount it read-only"));
         }
-    }
-
-    private List<String> writtenAlone(RunSpec app) {
-        return app.instances() == 0
-                ? List.of()
-                : Stream.concat(
-                                users.writtenAlone(DataUse.of(app)),
-                                core.volumes(app.id()).stream()
-                                        .filter(own -> own.name() != null
-                                                && VolumeUsers.definedSize(app, own)
-                                                        .isPresent())
-                                        .map(VolumeLocation::persistenceId))
-                        .toList();
     }
 
     private void sameData(Optional<RunSpec> before, RunSpec app) {

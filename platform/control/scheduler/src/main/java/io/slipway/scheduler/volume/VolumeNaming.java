@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides requests that name volumes or put data on record. Throws {@link ApiError} to refuse one. */
 public record VolumeNaming(DecisionBuilder builder) {
+    /** Whether the format level of the log allows names. */
+    public boolean isPossible() {
+        return builder.data().recordsLives();
+    }
+
     private VolumeTable table() {
         return builder.core().volumeTable();
     }

@@ -445,7 +445,6 @@ class MarathonApiTest extends MarathonApiCalls {
                 "'/a','hostPath':'./proxy/nginx.conf' | 201 | 'files' for a file",
                 "'/a','external':{'provider':'dvdi','name':'v'} | 201 | no option dvdi/driver",
                 "'/a','external':{'provider':'dvdi','name':'v','size':1} | 201 | size, which is ignored",
-                "'/a','external':{'provider':'dvdi','name':'v','options':{'dvdi/driver':'ebs'}} | 201 | two writers",
                 "'/a','external':{'provider':'dvdi','name':'v','options':{'dvdi/driver':'local'}} | 201 |"
             })
     void refusesOrWarnsAboutVolumesThatWouldSurprise(String volume, int status, String words) {

@@ -13,10 +13,12 @@ import { LastEvents } from '../parts/events.js';
 import { History } from '../parts/history.js';
 import { Log } from '../parts/log.js';
 import { List, Table, useList } from '../parts/table.js';
-import { UnusedVolumes } from '../parts/volumes.js';
+import { AtStake, StoredData } from '../parts/volumes.js';
 
 /** What agents find out about their machines by themselves. It would crowd the list. */
-const DETECTED = new Set(['config-files', 'container-platform', 'jdk_fetch', 'process-mounts', 'process-networks', 'task-isolation']);
+const DETECTED = new Set([
+  'config-files', 'container-platform', 'jdk_fetch', 'named-volumes', 'process-mounts', 'process-networks', 'task-isolation',
+]);
 
 const attributes = (node, without = new Set()) =>
   Object.entries(node.attributes).filter(([name]) => !without.has(name)).map(pair => pair.join(':')).join(' · ');
@@ -98,6 +100,7 @@ function NodeActions({ node }) {
     <${Action} label="Remove" title="Remove ${node.host} for good" kind="danger" typed=${node.host} run=${remove}
       done="Removed ${node.host}.">
       <p>Its tasks count as gone, and the data in its volumes is lost. This agent cannot join again.</p>
+      <${AtStake} agentId=${node.id} />
     <//>`;
 }
 
@@ -176,7 +179,7 @@ function About({ node }) {
         ['Id', html`<code>${node.id}</code>`],
       ]} />
     <//>
-    <${UnusedVolumes} agentId=${node.id} />`;
+    <${StoredData} agentId=${node.id} />`;
 }
 
 function Node({ id, tab }) {

@@ -9,6 +9,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Card, Empty, Facts, Folded, Heading, Loaded, Tabs } from '../parts/basics.js';
 import { PackageSymbol } from '../parts/symbols.js';
 import { QueryInput, Table } from '../parts/table.js';
+import { AtStake, wipedWith } from '../parts/volumes.js';
 import { Install, Needs } from './install.js';
 
 const CARDS_MAX = 200;
@@ -31,6 +32,7 @@ function InstalledActions({ row }) {
         done="Uninstalled ${row.id}.">
         <p>Its services are stopped and removed. Its secrets stay, and so do its volumes, for a new installation with this id.</p>
         <${Input} type="checkbox" name="wipe" label="Delete the data in its volumes too" />
+        <${AtStake} app=${row.id} only=${wipedWith(row.id)} />
       <//>
     </span>`;
 }

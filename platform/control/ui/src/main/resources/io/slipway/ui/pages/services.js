@@ -9,6 +9,7 @@ import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Bar, Card, Folded, groupCrumbs, Heading, Status, Time, tone } from '../parts/basics.js';
 import { List, QueryInput, useList } from '../parts/table.js';
+import { StoredData } from '../parts/volumes.js';
 import { restart, scale } from '../service/operations.js';
 
 /** A service stops failing with time, which the stream does not report. */
@@ -132,5 +133,6 @@ export function Page({ parts, query }) {
     <${Card}>
       <${List} list=${list} label="Services" columns=${columns} tools=${tools} statuses=${below?.statuses ?? {}}
         none="There are no services here." />
-    <//>`;
+    <//>
+    ${group !== '/' && html`<${StoredData} app=${group} />`}`;
 }

@@ -8,6 +8,7 @@ import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks } from '../parts/basics.js';
 import { Table } from '../parts/table.js';
+import { AtStake } from '../parts/volumes.js';
 import { SetQuota, Use } from './quotas.js';
 
 const TEAMS = '/slipway/v1/teams';
@@ -141,6 +142,7 @@ function Team({ name }) {
         <${Action} label="Remove the team" confirm="Remove" kind="danger" typed=${name} run=${remove} done="Removed ${name}.">
           <p>This removes its group, quota, policy and names, and its members' roles for /${name}.</p>
           <${Input} type="checkbox" name="wipe" label="Also delete its secrets and volumes" />
+          <${AtStake} app=${`/${name}`} only=${row => row.recorded && /persistent|named/.test(row.kind)} />
         <//>`}
     <//>
     <${Loaded} state=${state}>${team => html`<${Details} team=${team} />`}<//>`;

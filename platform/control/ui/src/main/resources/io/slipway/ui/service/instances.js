@@ -10,7 +10,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Card, Folded, Meter, Status, Time } from '../parts/basics.js';
 import { DiskUse } from '../parts/disk.js';
 import { List, useList } from '../parts/table.js';
-import { UnusedVolumes } from '../parts/volumes.js';
+import { AtStake, StoredData } from '../parts/volumes.js';
 import { kill } from './operations.js';
 
 export const useInstances = service =>
@@ -105,6 +105,7 @@ export function Volumes({ service }) {
     <${Action} label="Give up" title="Give up the volumes on ${row.host}" kind="small danger" typed=${row.host}
       run=${() => kill(service, row, { wipe: 'true' })} done="Instance ${row.index} starts again with empty volumes.">
       <p>The instance starts on another node with empty volumes. The data on ${row.host} is lost for good.</p>
+      <${AtStake} app=${service.id} only=${one => one.instance === row.index} />
     <//>`;
   const volumes = row => (row.volumes ?? []).map(volume => html`
     <div><code>${volume.path}</code>, ${mebibytes(volume.size)}<small>${volume.id}</small></div>`);
@@ -114,11 +115,13 @@ export function Volumes({ service }) {
     INDEX, { ...STATUS, minor: true }, { ...NODE, minor: true }, { name: 'Volumes', cell: volumes }, { name: 'Use', cell: use },
     { name: 'Actions', unnamed: true, cell: release },
   ];
+  const list = useInstances(service);
+  if (!service.resident) return html`<${StoredData} app=${service.id} />`;
   return html`
     <${Card}>
-      <${List} list=${useInstances(service)} label="Volumes" columns=${columns}
+      <${List} list=${list} label="Volumes" columns=${columns}
         none="It has no instances. Their volumes are kept until it is deleted with its data." />
       <small>To back up, restore or move one, see <code>slipway volume --help</code>.</small>
     <//>
-    <${UnusedVolumes} app=${service.id} />`;
+    <${StoredData} app=${service.id} />`;
 }

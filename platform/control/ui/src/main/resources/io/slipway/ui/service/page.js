@@ -9,6 +9,7 @@ import { Card, groupCrumbs, Heading, Loaded, Tabs } from '../parts/basics.js';
 import { ServiceProblems } from '../parts/problems.js';
 import { EventList } from '../parts/events.js';
 import { ServiceHistory } from '../parts/history.js';
+import { AtStake, wipedWith } from '../parts/volumes.js';
 import { Configuration } from './configuration.js';
 import { Deployments } from './deployments.js';
 import { Edit } from './editor.js';
@@ -36,7 +37,7 @@ const tabsOf = (service, spec, open) => [
   may.change(service.id) && { id: 'terminal', name: 'Terminal', View: TerminalTab, empty: hasNone(service) },
   { id: 'events', name: 'Events', View: Events },
   { id: 'endpoints', name: 'Endpoints', View: Endpoints, empty: !spec || portsOf(spec).length === 0 },
-  service.resident && { id: 'volumes', name: 'Volumes', View: Volumes },
+  (service.resident || service.mountsData) && { id: 'volumes', name: 'Volumes', View: Volumes },
 ].filter(tab => tab && (!tab.empty || tab.id === open)).map(tab => ({ ...tab, to: links.service(service.id, tab.id) }));
 
 function Actions({ service, spec }) {
@@ -62,11 +63,12 @@ function Actions({ service, spec }) {
         <p>${count(service.instances, 'instance')} will be stopped. The definition and volumes are kept.</p>
       <//>`}
     <${Action} label="Delete" title="Delete ${id}" kind="danger" forcible done="Deleting ${id}." run=${erase}
-      typed=${service.resident && id}>
+      typed=${(service.resident || service.mountsData) && id}>
       <p>Its instances are stopped and its definition is removed.</p>
-      ${service.resident && html`
+      ${(service.resident || service.mountsData) && html`
         <${Input} type="checkbox" name="wipe" label="Delete the data in its volumes too"
-          help="Otherwise a new service with this id gets them." />`}
+          help="Otherwise a new service with this id gets them." />
+        <${AtStake} app=${id} only=${wipedWith(id)} />`}
     <//>
     <a class="button primary" data-key="e" href=${links.service(id, 'edit')}>Edit</a>`;
 }

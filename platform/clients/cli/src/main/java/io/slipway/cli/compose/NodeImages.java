@@ -1,0 +1,49 @@
+package io.slipway.cli.compose;
+
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.Poller;
+import io.slipway.client.ClientException;
+import io.slipway.client.Node;
+import io.slipway.client.SlipwayClient;
+import io.slipway.compose.group.ImageFacts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Asks a node for the {@code VOLUME}s of images that this machine need not have. The node pulls them for that. */
+record NodeImages(Context context, SlipwayClient client, List<Node> nodes) {
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    /** Returns the image as it is, after a warning, if no node can tell. */
+    ImageFacts inspect(ImageFacts image) {
+        Node node = nodes.stream()
+                .filter(one -> one.state().equals("active") && one.attributes().containsKey("container-platform"))
+                .min(Comparator.comparing(Node::isPublic))
+                .orElse(null);
+        if (node == null) {
+            return image;
+        }
+        List<String> volumes = new ArrayList<>();
+        try {
+            new Poller(context)
+                    .until(
+                            "the image " + image.name(),
+                            LIMIT,
+                            () -> client.volumes()
+                                    .ofImage(node.id(), image.name())
+                                    .map(found -> {
+                                        volumes.addAll(found);
+                                        return Poller.Status.done("");
+                                    })
+                                    .orElse(Poller.Status.pending(node.hostname() + " is pulling it")),
+                            () -> "Nothing was deployed.");
+            return image.withVolumes(volumes);
+        } catch (ClientException e) {
+            context.terminal()
+                    .note("slipway: warning: cannot tell whether " + image.name()
+                            + " keeps data in a VOLUME; if it does, mount one there. " + e.getMessage());
+            return image;
+        }
+    }
+}
