@@ -1,6 +1,7 @@
 package io.slipway.installer.patch;
 
 import io.slipway.client.App;
+import io.slipway.client.ClientException;
 import io.slipway.client.Pod;
 import io.slipway.client.PodInstance;
 import io.slipway.client.SlipwayClient;
@@ -14,13 +15,35 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The apps and pods of a cluster at one moment, and what the absence of a host means for them. */
-record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
+/**
+ * The apps and pods of a cluster at one moment, and what the absence of a host means for them.
+ *
+ * @param withData the ids of those that named volumes or host paths keep on their nodes
+ */
+record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods, Set<String> withData) {
     private static final String PLANS = "SLIPWAY_SERVICE_PLANS";
+
+    Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
+        this(apps, tasks, pods, Set.of());
+    }
 
     static Workloads of(SlipwayClient client) {
         return new Workloads(
-                client.apps().list(), client.apps().tasks(), client.pods().list());
+                client.apps().list(), client.apps().tasks(), client.pods().list(), withData(client));
+    }
+
+    private static Set<String> withData(SlipwayClient client) {
+        try {
+            return client.volumes().list("/", false).volumes().stream()
+                    .filter(one -> !one.kind().equals("engine"))
+                    .flatMap(one -> one.users().stream())
+                    .collect(Collectors.toSet());
+        } catch (ClientException e) {
+            if (e.status() != 404) { // masters of 0.1.0 have no such list
+                throw e;
+            }
+            return Set.of();
+        }
     }
 
     /** The apps on a host that are asked before their nodes stop. */
@@ -43,7 +66,7 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
 
     /** The tasks on a host that cannot leave their volumes. */
     List<String> tiedTasks(String host) {
-        return taskIds(host, Workloads::hasVolumes);
+        return taskIds(host, this::isTied);
     }
 
     /** The instances of pods on a host that cannot leave their volumes, each with the id of its pod. */
@@ -71,7 +94,7 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
                         .equals(Set.of(host)))
                 .map(Pod::id);
         Stream<String> alone = apps(host)
-                .filter(app -> hasVolumes(app)
+                .filter(app -> isTied(app)
                         || app.json()
                                         .at("upgradeStrategy", "minimumHealthCapacity")
                                         .decimal(1)
@@ -129,8 +152,9 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
 
     private Stream<Pod> podsWithVolumes() {
         return pods.stream()
-                .filter(pod -> pod.definition().get("volumes").items().stream()
-                        .anyMatch(volume -> volume.get("persistent").isObject()));
+                .filter(pod -> withData.contains(pod.id())
+                        || pod.definition().get("volumes").items().stream()
+                                .anyMatch(volume -> volume.get("persistent").isObject()));
     }
 
     private static int healthy(App app) {
@@ -140,5 +164,9 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
     private static boolean hasVolumes(App app) {
         return app.json().at("container", "volumes").items().stream()
                 .anyMatch(volume -> volume.get("persistent").isObject());
+    }
+
+    private boolean isTied(App app) {
+        return hasVolumes(app) || withData.contains(app.id());
     }
 }

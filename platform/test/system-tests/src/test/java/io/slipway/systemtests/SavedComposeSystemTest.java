@@ -40,6 +40,15 @@ class SavedComposeSystemTest {
             laptop.shell("cd ~/project && sed -i s/64m/80m/ compose.yaml && slipway deploy -f . --timeout 2m 2>&1")
                     .orFail();
             assertThat(laptop.get("/v2/apps/shop/db")).contains("\"mem\":80");
+            assertThat(laptop.shell("slipway volume list /shop").orFail())
+                    .contains("named /shop/data", "named /shop/uploads; the engine's volume shop_uploads");
+            servesTheData(laptop);
+
+            laptop.shell(
+                            "cd && slipway volume backup /shop/uploads u.tgz --yes && slipway volume restore /shop/uploads u.tgz --yes")
+                    .orFail();
+            assertThat(laptop.shell("slipway volume list --orphans").orFail())
+                    .contains("the engine's volume shop_uploads");
             servesTheData(laptop);
         }
     }

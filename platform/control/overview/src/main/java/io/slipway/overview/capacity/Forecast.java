@@ -102,7 +102,12 @@ final class Forecast {
     }
 
     private Trial trial(RunSpec app, Requirements wanted, List<Node> siblings) {
-        return new Trial(room, state, wanted, app.scheduling().priority(), siblings);
+        return new Trial(
+                room,
+                state,
+                state.scheduler().access(app).restrict(wanted),
+                app.scheduling().priority(),
+                siblings);
     }
 
     private Fit everywhere(RunSpec app, Requirements wanted, Trial trial, List<Instance> current) {

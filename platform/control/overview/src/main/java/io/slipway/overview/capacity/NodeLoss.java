@@ -69,7 +69,8 @@ record NodeLoss(String id, String host, boolean fits, List<Fit> moves, List<Stri
         List<Fit> moves = new ArrayList<>();
         for (Workload workload : affected) {
             RunSpec spec = workload.spec();
-            if (workload.tasks().stream().anyMatch(Workload::keepsData)) {
+            if (workload.tasks().stream().anyMatch(Workload::keepsData)
+                    || (spec != null && state.scheduler().access(spec).nodes().contains(lost.agentId()))) {
                 tied.add(workload.id());
             } else if (spec == null || !spec.scheduling().everyNode()) {
                 Fit fit = move(state, room, workload, lost);

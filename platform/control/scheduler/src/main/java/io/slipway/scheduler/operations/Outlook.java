@@ -1,8 +1,12 @@
 package io.slipway.scheduler.operations;
 
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.placement.DataAccess;
 import io.slipway.placement.Strategy;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param root the apps and groups after a change that is not made, with the versions that they would get
  * @param volumes of each app, without those to be destroyed
  * @param defaultRoles the resource roles accepted by apps that list none
+ * @param records all volumes, also named ones and host paths
  */
 public record Outlook(
         Group root,
@@ -28,7 +33,8 @@ public record Outlook(
         Map<PathId, List<VolumeLocation>> volumes,
         Set<String> defaultRoles,
         Strategy strategy,
-        @Nullable FrameworkId framework) {
+        @Nullable FrameworkId framework,
+        List<VolumeLocation> records) {
     /** @throws io.slipway.marathonapi.ApiError if the changed tree is not valid */
     public static Outlook of(
             SchedulerCore core, UnaryOperator<Group> change, Set<String> defaultRoles, Strategy strategy) {
@@ -41,6 +47,26 @@ public record Outlook(
                 .filter(volume -> !volume.doomed() && volume.index() != VolumeLocation.NO_INSTANCE)
                 .collect(Collectors.groupingBy(VolumeLocation::app));
         return new Outlook(
-                proposal.root(), core.instances().byApp(), volumes, defaultRoles, strategy, core.frameworkId());
+                proposal.root(),
+                core.instances().byApp(),
+                volumes,
+                defaultRoles,
+                strategy,
+                core.frameworkId(),
+                core.volumeTable().kept());
+    }
+
+    /** The nodes to which named volumes or host paths bind a definition. */
+    public DataAccess access(RunSpec spec) {
+        DataUse use = DataUse.of(spec);
+        List<AgentId> nodes = records.stream()
+                .filter(one -> one.isHostPath()
+                        ? one.app().equals(spec.id()) && !use.leftBehind().isEmpty()
+                        : one.names().stream().anyMatch(use.named()::containsKey))
+                .map(VolumeLocation::agentId)
+                .toList();
+        return use.named().isEmpty() && nodes.size() < spec.instances()
+                ? DataAccess.FREE
+                : new DataAccess("", nodes, Map.of());
     }
 }

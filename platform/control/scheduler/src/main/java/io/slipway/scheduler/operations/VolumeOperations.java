@@ -293,13 +293,15 @@ public final class VolumeOperations {
                     "volume " + volume.persistenceId() + " is in use by " + who
                             + "; scale that down or remove it first");
         }
+        naming().requireOneName(known.location());
         builder.destroy(List.of(known.location()));
         return volume;
     }
 
     /** Lets the users of a volume whose folder is missing start with a new one. Should the folder return, it stays. */
     public VolumeLocation forget(VolumeLocation volume) {
-        users.running(present(volume)).stream()
+        naming().requireOneName(present(volume));
+        users.running(volume).stream()
                 .filter(one -> !one.isToBeKilled())
                 .forEach(one -> builder.restart(one, "its volume was given up"));
         builder.record(new Entry.VolumeRemoved(volume.persistenceId()));

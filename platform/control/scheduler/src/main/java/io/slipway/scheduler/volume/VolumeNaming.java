@@ -51,6 +51,18 @@ public record VolumeNaming(DecisionBuilder builder) {
         });
     }
 
+    /** For a volume that is removed: its users would get a new one for each of their names. */
+    public void requireOneName(VolumeLocation volume) {
+        List<String> names =
+                volume.names().stream().filter(name -> isMounted(volume, name)).toList();
+        if (names.size() > 1) {
+            throw new ApiError(
+                    409,
+                    "its users mount it as " + String.join(" and ", names)
+                            + ", and would get separate volumes; first deploy them with one name");
+        }
+    }
+
     private boolean isMounted(VolumeLocation volume, String name) {
         VolumeUsers users = builder.data().users();
         return Stream.concat(
