@@ -106,6 +106,7 @@ public final class VolumeDataApi {
                 call -> new VolumeCalls.EngineListing(
                         volumes.engine().find(call.name()).stream().toList()));
         on(router, "export", VolumeCalls.EngineName.class, call -> export(call.name()));
+        on(router, "create", VolumeCalls.Delete.class, this::create);
         on(router, "delete", VolumeCalls.Delete.class, this::delete);
     }
 
@@ -282,5 +283,10 @@ public final class VolumeDataApi {
             volumes.delete(folder(delete.framework(), delete.id()));
         }
         return delete;
+    }
+
+    private VolumeCalls.Delete create(VolumeCalls.Delete volume) throws IOException {
+        volumes.provide(agent.get(), new Volumes.Place(new FrameworkId(volume.framework()), volume.id(), null));
+        return volume;
     }
 }

@@ -77,6 +77,6 @@ public final class VolumeCalls {
      */
     public record EngineVolume(String name, String folder, List<String> containers, boolean ofCompose) {}
 
-    /** {@code /volumes/delete}. */
+    /** {@code /volumes/delete}; also {@code /volumes/create}, for an empty one. */
     public record Delete(String framework, String id) {}
 }

@@ -69,6 +69,9 @@ record Creation(VolumeCatalog catalog, String framework, Transfer transfer, Comp
                 copying.awaitUnpacked(writing);
                 copying.install(writing);
             }
+        } else if (source.isEmpty()) {
+            agent.call("create", new VolumeCalls.Delete(framework, id), VolumeCalls.Delete.class)
+                    .join();
         }
         catalog.scheduler()
                 .volumes(all -> all.naming()

@@ -226,8 +226,9 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                                     new VolumeCalls.Delete(found.framework(), row.id()),
                                     VolumeCalls.Delete.class)
                     : catalog.scheduler()
-                            .volumes(all ->
-                                    item.isAbsent() ? all.forget(known.location()) : all.remove(known.location()));
+                            .volumes(all -> item.isAbsent() && known.tasks().isEmpty()
+                                    ? all.forget(known.location())
+                                    : all.remove(known.location()));
             return removed.thenApply(done -> {
                 context.events().log("volume-removed", "app", row.app(), "volume", row.id(), "host", row.host());
                 return json(row);

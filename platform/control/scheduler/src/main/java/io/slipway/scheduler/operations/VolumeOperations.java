@@ -301,9 +301,9 @@ public final class VolumeOperations {
     /** Lets the users of a volume whose folder is missing start with a new one. Should the folder return, it stays. */
     public VolumeLocation forget(VolumeLocation volume) {
         naming().requireOneName(present(volume));
-        users.running(volume).stream()
-                .filter(one -> !one.isToBeKilled())
-                .forEach(one -> builder.restart(one, "its volume was given up"));
+        if (!known(volume).tasks().isEmpty()) {
+            throw new ApiError(409, "a task is starting with volume " + volume.title() + "; try again");
+        }
         builder.record(new Entry.VolumeRemoved(volume.persistenceId()));
         return volume;
     }
