@@ -374,7 +374,7 @@ class DependencyRulesTest {
         onlyIn("at.favre.lib..", "io.slipway.access.passwords..");
         onlyIn("org.shredzone..", "io.slipway.universe.edge..");
         onlyIn("com.github.difflib..", "io.slipway.cli.deploy..");
-        onlyIn("software.amazon..", "io.slipway.universe.cassandra..", "io.slipway.backups.store..");
+        onlyIn("software.amazon..", "io.slipway.http.s3..");
         onlyIn("com.google.crypto..", "io.slipway.backups.file..");
         onlyIn(
                 "org.apache.kafka..",

@@ -52,6 +52,7 @@ public enum Need {
     PYSPARK(
             "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",
             "[ -x \"$HOME/.cache/pyspark-4.1.2/bin/spark-submit\" ]"),
+    RESTIC("restic (apt-get install restic)", programs("restic")),
     RSYSLOG("rsyslog (apt-get install rsyslog)", programs("/usr/sbin/rsyslogd")),
     SHOP_IMAGES(
             "programs for images (apt-get install nginx-light postgresql-15 python3-pip python3-pg8000 python3-redis)",

@@ -1,10 +1,11 @@
 package io.slipway.universe.cassandra;
 
+import io.slipway.http.s3.Bucket;
+import io.slipway.http.s3.BucketAccess;
 import io.slipway.runtime.text.S3Region;
 import io.slipway.universe.cassandra.backup.BackupStore;
 import io.slipway.universe.cassandra.backup.FolderStore;
 import io.slipway.universe.cassandra.backup.StoreException;
-import io.slipway.universe.cassandra.backup.s3.S3Settings;
 import io.slipway.universe.cassandra.backup.s3.S3Store;
 import io.slipway.universe.discovery.TaskSettings;
 import java.nio.file.Path;
@@ -18,13 +19,16 @@ record BackupSettings(Map<String, String> environment) implements Supplier<Backu
     public BackupStore get() {
         TaskSettings task = new TaskSettings(environment);
         String location = task.text("CASSANDRA_BACKUP_LOCATION", "");
-        if (S3Settings.isS3(location)) {
+        if (location.startsWith(BucketAccess.SCHEME)) {
             String endpoint = task.text("CASSANDRA_BACKUP_ENDPOINT", "");
-            return new S3Store(S3Settings.of(
-                    location,
-                    endpoint,
-                    S3Region.of(endpoint, task.text("CASSANDRA_BACKUP_REGION", "")),
-                    task.text("CASSANDRA_BACKUP_CREDENTIALS", "")));
+            return S3Store.open(
+                    new BucketAccess(
+                            location,
+                            endpoint,
+                            S3Region.of(endpoint, task.text("CASSANDRA_BACKUP_REGION", "")),
+                            task.text("CASSANDRA_BACKUP_CREDENTIALS", ""),
+                            task.text("CASSANDRA_BACKUP_CA", "")),
+                    Bucket.PART_BYTES);
         }
         if (!location.startsWith("/")) {
             throw new StoreException(

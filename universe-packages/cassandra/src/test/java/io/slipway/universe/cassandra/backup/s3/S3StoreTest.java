@@ -3,6 +3,7 @@ package io.slipway.universe.cassandra.backup.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.http.s3.BucketAccess;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.universe.cassandra.backup.StoreException;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class S3StoreTest {
     }
 
     private S3Store store(String location, String credentials, long partBytes) {
-        return new S3Store(S3Settings.of(location, server.endpoint(), "us-east-1", credentials), partBytes);
+        return S3Store.open(new BucketAccess(location, server.endpoint(), "us-east-1", credentials, ""), partBytes);
     }
 
     @Test
@@ -85,7 +86,7 @@ class S3StoreTest {
         try (S3Store store = store("s3://others", "key-1:secret", 100)) {
             assertThatThrownBy(() -> store.put("a", new byte[1])).hasMessageContaining("there is no such bucket");
         }
-        assertThatThrownBy(() -> S3Settings.of("s3://B_/x", "minio:9000", "r", "secret"))
+        assertThatThrownBy(() -> S3Store.open(new BucketAccess("s3://B_/x", "minio:9000", "r", "secret", ""), 100))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("'s3://B_/x' has no valid bucket")
                 .hasMessageContaining("must have the form ACCESS-KEY:SECRET-KEY")

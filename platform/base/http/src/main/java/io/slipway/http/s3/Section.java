@@ -1,4 +1,4 @@
-package io.slipway.universe.cassandra.backup.s3;
+package io.slipway.http.s3;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
