@@ -1,5 +1,7 @@
 package io.slipway.agent;
 
+import io.slipway.agent.backup.AgentBackups;
+import io.slipway.agent.backup.VolumeUser;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
@@ -104,6 +106,7 @@ public final class Agent {
     private final ExecutorApi executorApi;
     private final ExecSessions execs;
     private final AgentLogs logs;
+    private final AgentBackups backups;
 
     private Agent(
             AgentConfig config,
@@ -151,7 +154,29 @@ public final class Agent {
         this.executorApi = new ExecutorApi(
                 loop, tasks.executors(), services.executorPort(), identity::info, config.executorTokens());
         this.execs = new ExecSessions(loop, services.ids());
+        this.backups = backups(config);
         this.handler = api(config, machine);
+    }
+
+    private AgentBackups backups(AgentConfig config) {
+        return new AgentBackups(
+                config.work().resolve("backups"),
+                services.agentEnvironment(),
+                services.volumes().files(),
+                id -> CompletableFuture.supplyAsync(() -> running(tasks.usersOf(id)), loop)
+                        .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+                        .join(),
+                loop.clock());
+    }
+
+    private static List<VolumeUser> running(Stream<TaskRun> runs) {
+        return runs.flatMap(run -> run
+                        .container()
+                        .filter(container -> !container.exited().isDone())
+                        .stream()
+                        .map(container -> new VolumeUser(
+                                run.record().task().name(), run.record().task().labels(), container)))
+                .toList();
     }
 
     private HttpHandler api(AgentConfig config, MachineReader machine) {
@@ -176,7 +201,8 @@ public final class Agent {
                         .join(),
                 () -> Objects.requireNonNull(identity.info().id(), "the agent is not registered"),
                 threads.executor(),
-                loop.clock());
+                loop.clock(),
+                backups);
         return new AgentApi(
                         snapshots,
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
@@ -345,6 +371,7 @@ public final class Agent {
         if (tasks.isClosing()) {
             return;
         }
+        backups.recover(running(tasks.all().stream()), threads.executor());
         connection.open();
         services.executorPort().serve(executorApi);
         logs.forwarding().start();

@@ -56,8 +56,11 @@ class MainTest {
     }
 
     @Test
-    void backupRestoreIsRestore() {
-        assertThat(Cli.run(context, new String[] {"backup", "restore", "--help"}, () -> Commands.all(Map.of())))
+    void backupRestoreWithAHomeIsRestore() {
+        assertThat(Cli.run(
+                        context,
+                        new String[] {"backup", "restore", "file", "--home", "home", "--help"},
+                        () -> Commands.all(Map.of())))
                 .isZero();
         assertThat(out.toString()).startsWith("Usage: slipway restore");
     }

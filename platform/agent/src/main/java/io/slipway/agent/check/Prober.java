@@ -1,5 +1,6 @@
 package io.slipway.agent.check;
 
+import io.slipway.agent.container.Freezer;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthCheck;
 import java.time.Duration;
@@ -10,6 +11,26 @@ import org.jspecify.annotations.Nullable;
 public interface Prober {
     /** One probe; the future never fails. */
     CompletableFuture<Answer> probe(HealthCheck.Probe probe, Duration timeout);
+
+    /** Counts the starts and ends of the task's pauses for backups, so it is odd during one. */
+    default long pauses() {
+        return 0;
+    }
+
+    /** Returns the same prober for a task that this freezer pauses. */
+    default Prober pausedBy(Freezer freezer) {
+        return new Prober() {
+            @Override
+            public CompletableFuture<Answer> probe(HealthCheck.Probe probe, Duration timeout) {
+                return Prober.this.probe(probe, timeout);
+            }
+
+            @Override
+            public long pauses() {
+                return freezer.changes();
+            }
+        };
+    }
 
     /**
      * The result of a probe.

@@ -19,6 +19,7 @@ final class Probing {
     private EventLoop.@Nullable Timer timer;
     private boolean stopped;
     private long attempt;
+    private long pausesBefore;
 
     /** @param interval from the end of one probe to the next */
     record Plan(HealthCheck.Probe probe, Duration interval, Duration timeout) {}
@@ -47,6 +48,11 @@ final class Probing {
         if (stopped) {
             return;
         }
+        pausesBefore = prober.pauses();
+        if (pausesBefore % 2 == 1) {
+            timer = loop.schedule(plan.interval(), this::attempt);
+            return;
+        }
         long mine = ++attempt;
         CompletableFuture<Prober.Answer> answer = prober.probe(plan.probe(), plan.timeout());
         timer = loop.schedule(plan.timeout().plus(EXTRA_TIME), () -> {
@@ -66,7 +72,9 @@ final class Probing {
         if (timer != null) {
             timer.cancel();
         }
-        listener.accept(answer);
+        if (prober.pauses() == pausesBefore) { // a paused task cannot answer
+            listener.accept(answer);
+        }
         if (!stopped) {
             timer = loop.schedule(plan.interval(), this::attempt);
         }

@@ -93,4 +93,9 @@ public interface Container {
      * as that its exit code will not be known.
      */
     CompletableFuture<String> warning();
+
+    /** Returns what pauses its processes. */
+    default Freezer freezer() {
+        return new Freezer(Freezer.Mechanism.NONE);
+    }
 }

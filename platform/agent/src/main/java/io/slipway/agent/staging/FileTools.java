@@ -49,4 +49,9 @@ public interface FileTools {
     default void run(Path folder, String... command) throws IOException {
         read(folder, List.of(command), OutputStream.nullOutputStream()).atMost(0);
     }
+
+    /** Returns tools whose programs also have the machine's network and these further files. */
+    default FileTools connected(List<Path> written, List<Path> read) {
+        return this;
+    }
 }

@@ -54,6 +54,11 @@ public final class StagedVolume implements AutoCloseable {
         Tar.unpack(forImage ? files.asRoot(true).orElse(FileTools.own()) : FileTools.own(), tar, content, setuid);
     }
 
+    /** Returns the folder of the new content, for a caller that fills it by itself. */
+    public Path content() {
+        return content;
+    }
+
     /** False also for a volume that this agent may not read: a container has then taken it over. */
     public static boolean isEmpty(Path volume) throws IOException {
         try (Stream<Path> entries = Files.list(volume)) {

@@ -11,6 +11,7 @@ import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -304,14 +306,19 @@ public final class TaskRegistry {
 
     /** Whether a task that may still run has this persistent volume, by itself or through its group. */
     public boolean usesVolume(String id) {
+        return usersOf(id).findAny().isPresent();
+    }
+
+    /** Returns the tasks that {@link #usesVolume} finds. */
+    public Stream<TaskRun> usersOf(String id) {
         return all().stream()
-                .filter(TaskRun::active)
-                .map(run -> run.record().task())
-                .anyMatch(task -> task.volumes().stream()
-                                .anyMatch(volume -> volume.persistenceId().equals(id))
-                        || sharesVolume(task.container(), id)
-                        || task.namedVolumes().stream()
-                                .anyMatch(volume -> volume.id().equals(id)));
+                .filter(run -> run.active() && hasVolume(run.record().task(), id));
+    }
+
+    private static boolean hasVolume(TaskInfo task, String id) {
+        return task.volumes().stream().anyMatch(volume -> volume.persistenceId().equals(id))
+                || sharesVolume(task.container(), id)
+                || task.namedVolumes().stream().anyMatch(volume -> volume.id().equals(id));
     }
 
     private static boolean sharesVolume(@Nullable ContainerInfo container, String id) {

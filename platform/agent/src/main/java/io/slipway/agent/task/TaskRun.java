@@ -451,7 +451,7 @@ public final class TaskRun {
     }
 
     private Prober prober(Container running) {
-        return services.prober().of(services.host(), running);
+        return services.prober().of(services.host(), running).pausedBy(running.freezer());
     }
 
     private void checked(CheckResults results, String words) {

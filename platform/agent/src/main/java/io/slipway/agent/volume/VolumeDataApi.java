@@ -1,5 +1,6 @@
 package io.slipway.agent.volume;
 
+import io.slipway.agent.backup.AgentBackups;
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.StagedVolume;
@@ -12,6 +13,7 @@ import io.slipway.json.JsonException;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.runtime.time.Clock;
 import java.io.BufferedOutputStream;
@@ -54,6 +56,7 @@ public final class VolumeDataApi {
     private final Predicate<String> inUse;
     private final Supplier<AgentId> agent;
     private final Executor blocking;
+    private final AgentBackups backups;
 
     /** By session; opened by {@code /volumes/install}. */
     private final Map<String, CountDownLatch> installs = new HashMap<>();
@@ -69,7 +72,9 @@ public final class VolumeDataApi {
             Predicate<String> inUse,
             Supplier<AgentId> agent,
             Executor blocking,
-            Clock clock) {
+            Clock clock,
+            AgentBackups backups) {
+        this.backups = backups;
         this.volumes = volumes;
         this.stored = new StoredVolumes(volumes);
         this.usage = new VolumeUsage(clock, volumes.files());
@@ -108,6 +113,34 @@ public final class VolumeDataApi {
         on(router, "export", VolumeCalls.EngineName.class, call -> export(call.name()));
         on(router, "create", VolumeCalls.Delete.class, this::create);
         on(router, "delete", VolumeCalls.Delete.class, this::delete);
+        on(router, "check", BackupCalls.Location.class, backups::check);
+        on(router, "backup", BackupCalls.Take.class, this::backUp);
+        on(router, "snapshots", BackupCalls.Repository.class, this::snapshots);
+        on(router, "restore", BackupCalls.Restore.class, this::restore);
+    }
+
+    private VolumeCalls.Session backUp(BackupCalls.Take order) throws IOException {
+        Path folder = folder(order.framework(), order.id());
+        return start("back up the volume", session -> {
+            session.output().write(JsonCodec.PLAIN.bytes(backups.take(order, folder)));
+            return 0;
+        });
+    }
+
+    private VolumeCalls.Session snapshots(BackupCalls.Repository repository) throws IOException {
+        return start("list the backups", session -> {
+            session.output().write(JsonCodec.PLAIN.bytes(backups.snapshots(repository)));
+            return 0;
+        });
+    }
+
+    private VolumeCalls.Session restore(BackupCalls.Restore order) throws IOException {
+        return stage(order.write(), "restore the backup", (input, staged) -> backups.restore(order, staged.content()));
+    }
+
+    /** Where the new content of a volume comes from. */
+    private interface Content {
+        void fill(InputStream input, StagedVolume staged) throws IOException;
     }
 
     private interface Answer<T> {
@@ -222,13 +255,18 @@ public final class VolumeDataApi {
         }
     }
 
-    private synchronized VolumeCalls.Session write(VolumeCalls.Write write) throws IOException {
+    private VolumeCalls.Session write(VolumeCalls.Write write) throws IOException {
+        return stage(write, "unpack the archive", (input, staged) -> unpack(input, staged, write));
+    }
+
+    private synchronized VolumeCalls.Session stage(VolumeCalls.Write write, String what, Content content)
+            throws IOException {
         Volumes.Place place = new Volumes.Place(new FrameworkId(write.framework()), write.id(), write.disk());
         volumes.checkDisk(place);
         CountDownLatch install = new CountDownLatch(1);
-        VolumeCalls.Session started = start("unpack the archive", session -> {
+        VolumeCalls.Session started = start(what, session -> {
             try (StagedVolume staged = new StagedVolume(volumes.files(), volumes.folder(place))) {
-                unpack(session.input(), staged, write);
+                content.fill(session.input(), staged);
                 session.output().write('\n');
                 install.await();
                 replace(place, staged, write.keepAs());

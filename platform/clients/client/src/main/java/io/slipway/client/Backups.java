@@ -2,8 +2,10 @@ package io.slipway.client;
 
 import io.slipway.client.json.Json;
 import io.slipway.http.Headers;
+import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /** Scheduled, encrypted backups: {@code /system/v1/backups}. Thread-safe. */
 public final class Backups {
@@ -56,5 +58,133 @@ public final class Backups {
                 "PUT",
                 PATH + "/installer",
                 Json.object().with("key", key).with("files", Base64.getEncoder().encodeToString(files)));
+    }
+
+    /** Everything that has data, with its last good backup. */
+    public record Data(Json json) {
+        /** Whether the schedule covers volumes. */
+        public boolean volumesOn() {
+            return json.get("volumesOn").flag(false);
+        }
+
+        /** The highest result of {@link Backups#start} whose backups of volumes have ended. */
+        public long completedRun() {
+            return json.get("completedRun").number(0);
+        }
+
+        /** The time of the last good backup of the masters' state. */
+        public Optional<String> clusterBackup() {
+            return json.get("clusterBackup").text();
+        }
+
+        public List<DataVolume> volumes() {
+            return json.get("volumes").items().stream().map(DataVolume::new).toList();
+        }
+    }
+
+    /** A volume, or the backups of one that was removed. */
+    public record DataVolume(Json json) {
+        /** Its identity over moves, renames and restores. */
+        public String origin() {
+            return json.get("origin").text("");
+        }
+
+        /** Its present id; empty if it was removed. */
+        public String id() {
+            return json.get("id").text("");
+        }
+
+        public String app() {
+            return json.get("app").text("");
+        }
+
+        /** The name of a shared volume, or else its app. */
+        public String name() {
+            return json.get("name").text("");
+        }
+
+        public String path() {
+            return json.get("path").text("");
+        }
+
+        public String agentId() {
+            return json.get("agentId").text("");
+        }
+
+        public String host() {
+            return json.get("host").text("");
+        }
+
+        /** {@code present}, {@code lost}, {@code removed}, {@code host-path} or {@code external}. */
+        public String state() {
+            return json.get("state").text("");
+        }
+
+        /** What has failed, or why it gets no backups; may be empty. */
+        public String note() {
+            return json.get("note").text("");
+        }
+
+        public Optional<Long> instance() {
+            return json.get("instance").number().map(BigDecimal::longValue);
+        }
+
+        /** Whether a backup waits or runs. */
+        public boolean pending() {
+            return json.get("pending").flag(false);
+        }
+
+        /** Whether the last attempt has left no backup. */
+        public boolean failed() {
+            return json.get("failed").flag(false);
+        }
+
+        public Optional<Snapshot> last() {
+            return Optional.of(json.get("last")).filter(Json::isObject).map(Snapshot::new);
+        }
+    }
+
+    /** A good backup of a volume. */
+    public record Snapshot(Json json) {
+        /** A later backup has a higher number. */
+        public long number() {
+            return json.get("number").number(0);
+        }
+
+        public String time() {
+            return json.get("time").text("");
+        }
+
+        public long bytes() {
+            return json.get("bytes").number(0);
+        }
+    }
+
+    /** @param path of an app, a pod or a group; {@code /} for all that the caller sees */
+    public Data data(String path) {
+        return new Data(api.get(PATH + "/data?app=" + Paths.value(path)));
+    }
+
+    /** Sets whether the schedule covers volumes, and returns a sentence for each node that cannot back them up. */
+    public List<String> coverVolumes(boolean on) {
+        return api.send("PUT", PATH + "/data/schedule", Json.object().with("volumes", on))
+                .get("obstacles")
+                .texts();
+    }
+
+    /** The backups of a volume that the location has, newest first. */
+    public List<Snapshot> snapshots(DataVolume volume) {
+        return api.get(PATH + "/data/snapshots" + query(volume)).get("snapshots").items().stream()
+                .map(Snapshot::new)
+                .toList();
+    }
+
+    /** For admins: the {@code repository} and {@code password} with which restic opens the backups of a volume. */
+    public Json password(DataVolume volume) {
+        return api.send("POST", PATH + "/data/password" + query(volume), Json.object());
+    }
+
+    private static String query(DataVolume volume) {
+        return "?app=" + Paths.value(volume.app()) + "&origin=" + Paths.value(volume.origin());
     }
 }

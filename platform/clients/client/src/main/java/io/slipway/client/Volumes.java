@@ -263,6 +263,32 @@ public final class Volumes {
     }
 
     /**
+     * Restores a scheduled backup, which the node reads straight from its location.
+     *
+     * @param source the volume whose backup it is
+     * @param node the id or host of the new node for a lost volume; empty for any that fits
+     */
+    public Transfer restoreBackup(
+            Backups.DataVolume volume, Backups.DataVolume source, Backups.Snapshot snapshot, Optional<String> node) {
+        Transfer transfer = new Transfer(volume.app());
+        Json unused = api.send(
+                "PUT",
+                transfer.path + transfer.query + "&backupOf=" + Paths.value(source.app()),
+                Json.object()
+                        .with("kind", "restore")
+                        .with("volume", volume.id())
+                        .with("agentId", volume.agentId())
+                        .with("to", node.map(Json::of).orElse(Json.MISSING))
+                        .with(
+                                "backup",
+                                Json.object()
+                                        .with("app", source.app())
+                                        .with("origin", source.origin())
+                                        .with("number", snapshot.number())));
+        return transfer;
+    }
+
+    /**
      * Creates a named volume.
      *
      * @param name its full name, such as {@code /shop/uploads}

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -101,7 +102,17 @@ public final class ScheduledBackups {
 
     /** Joins the log, which must not have been started yet. The context's loop can be shared. */
     public static Started start(ComponentContext context, ReplicatedLog log, Cluster cluster) {
+        return start(context, log, cluster, progress -> {});
+    }
+
+    /** The same with a follower, which gets a source that any thread can ask. */
+    public static Started start(
+            ComponentContext context,
+            ReplicatedLog log,
+            Cluster cluster,
+            Consumer<Supplier<Optional<BackupProgress>>> follower) {
         ScheduledBackups backups = new ScheduledBackups(context, log, cluster, BackupLocation::open, Blocking.THREADS);
+        follower.accept(() -> BackupProgress.of(backups.core.state(), cluster.name()));
         return Started.serving(new BackupsApi(backups)).withHealth(backups::health);
     }
 

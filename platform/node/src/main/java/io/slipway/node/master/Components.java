@@ -62,6 +62,7 @@ import io.slipway.output.NestedContainers;
 import io.slipway.output.search.LogSearchApi;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
+import io.slipway.overview.backups.DataBackupsApi;
 import io.slipway.overview.capacity.CapacityApi;
 import io.slipway.overview.volumes.VolumesApi;
 import io.slipway.packages.Packages;
@@ -116,6 +117,9 @@ public final class Components {
             Wiring.running(Secrets.COMPONENT, Components::secrets),
             Wiring.running(TeamsApi.COMPONENT, Components::teams),
             Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
+            Wiring.serving(
+                    DataBackupsApi.COMPONENT,
+                    context -> new DataBackupsApi(context.shared().volumeBackups())),
             Wiring.running(BackupsApi.COMPONENT, Components::backups),
             Wiring.serving(MastersApi.COMPONENT, Components::masters),
             Wiring.serving(
@@ -206,11 +210,15 @@ public final class Components {
         String name = members.equals(MembershipSettings.single())
                 ? base.home().resolve("").toString()
                 : members.cluster();
-        return ScheduledBackups.start(
-                onSharedLoop(base),
-                base.log(),
-                new ScheduledBackups.Cluster(
-                        name, base.config().master().hostname(), base.raft()::backup, base.leadership()::recordBackup));
+        return new BackupWiring(context.shared().volumeBackups())
+                .start(
+                        onSharedLoop(base),
+                        base.log(),
+                        new ScheduledBackups.Cluster(
+                                name,
+                                base.config().master().hostname(),
+                                base.raft()::backup,
+                                base.leadership()::recordBackup));
     }
 
     private static HttpHandler format(Wiring.Context context) {
@@ -475,11 +483,15 @@ public final class Components {
     private static Started volumes(Wiring.Context context) {
         SharedComponents shared = context.shared();
         VolumesApi api = new VolumesApi(
-                onSharedLoop(context.base()), shared.scheduler(), shared.master(), context.agents()::find);
+                onSharedLoop(context.base()),
+                shared.scheduler(),
+                shared.master(),
+                context.agents()::find,
+                shared.volumeBackups());
         return Started.serving(api).withClose(api::close);
     }
 
-    private static ComponentContext onSharedLoop(Foundation base) {
+    static ComponentContext onSharedLoop(Foundation base) {
         return new ComponentContext(
                 base.shared().loop(), base.process().ids(), base.process().metrics(), base.events());
     }

@@ -56,7 +56,7 @@ final class Restoration {
 
     /** Before the log starts. */
     Restoration(Foundation base, SharedComponents shared, PendingRestore pending, AgentRoutes agents) {
-        this.volumes = new VolumeRecovery(shared.scheduler(), shared.master(), agents::find);
+        this.volumes = new VolumeRecovery(shared.scheduler(), shared.master(), agents::find, shared.volumeBackups());
         this.base = base;
         this.shared = shared;
         this.pending = pending;

@@ -23,9 +23,9 @@ import io.slipway.master.MasterConfig;
 import io.slipway.membership.MissingLeader;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.problems.ClusterProblems;
 import io.slipway.replication.ReplicatedLog;
-import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
@@ -60,6 +60,7 @@ record SharedComponents(
         Enforcement enforcement,
         Started plans,
         UsageFeed usage,
+        VolumeBackups volumeBackups,
         ClusterProblems problems,
         ClusterNames names,
         NodeNetwork network) {
@@ -69,8 +70,7 @@ record SharedComponents(
         ControlPlane.Config config = base.config();
         ReplicatedLog log = base.log();
         Admission admission = Admission.start(base.shared(), log);
-        Secrets secrets = Secrets.start(
-                new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()), log);
+        Secrets secrets = Secrets.start(Components.onSharedLoop(base), log);
         Teams teams = Teams.start(base.shared(), log);
         Policies policies = Policies.start(base.shared(), log, config.auth().on(), base.raft()::isFounding);
         Master master = Master.start(
@@ -86,11 +86,7 @@ record SharedComponents(
                 .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
                 .withPaths(Components.PATHS);
         Auth auth = auth(base, authConfig, leader);
-        Started plans = Services.start(
-                new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
-                log,
-                scheduler.view(),
-                scheduler.endpoints());
+        Started plans = Services.start(Components.onSharedLoop(base), log, scheduler.view(), scheduler.endpoints());
         ClusterNames names = process.closers()
                 .add(
                         "names",
@@ -107,13 +103,14 @@ record SharedComponents(
                 jobs,
                 auth,
                 new Enforcement(
-                        new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
+                        Components.onSharedLoop(base),
                         policies,
                         teams,
                         new NameGuard(teams::view, auth::pathsOfDevelopers, process.metrics()),
                         new Inventories(master, scheduler, jobs, auth)),
                 plans,
                 new UsageFeed(),
+                new VolumeBackups(Components.onSharedLoop(base), log),
                 new ClusterProblems(base.component("problems"), log),
                 names,
                 network(base, names, leader));

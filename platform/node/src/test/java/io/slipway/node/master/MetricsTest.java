@@ -22,6 +22,7 @@ import io.slipway.jobs.JobsMeters;
 import io.slipway.master.Gauges;
 import io.slipway.membership.LogMetrics;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.overview.volumes.VolumesApi;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.problems.ClusterMeters;
@@ -60,6 +61,7 @@ class MetricsTest {
                     Alerts.METERS,
                     Autoscaler.METERS,
                     ScheduledBackups.METERS,
+                    VolumeBackups.METERS,
                     VolumesApi.METERS,
                     History.METERS,
                     CosmosHandler.METERS,

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On {@code slipway up} without root, the files of containers belong to users whom the agent cannot act for. */
-@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(seconds = 60, guards = "agent")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.RESTIC})
+@LongTest(seconds = 120, guards = "agent")
 @SystemTest
 class UpVolumesSystemTest {
     private static final String STATE = "echo $(stat -c %u:%g:%a /db /db/seed /db/base/rows) $(md5sum /db/base/rows)";
@@ -52,6 +52,7 @@ class UpVolumesSystemTest {
 
             theUserOfAnImageHasItsFolders();
             closedFilesAreCopied();
+            aBusyContainerIsPausedForItsBackup();
 
             shell("slipway app remove db --force --wait; slipway app remove web --force --wipe");
             shell("slipway volume remove db --yes");
@@ -95,6 +96,18 @@ class UpVolumesSystemTest {
                 .contains("incomplete", "is unchanged");
         assertThat(laptop.in("db", "cat /db/base/rows")).isEqualTo("later\n");
         shell("slipway volume restore db db.tgz --yes");
+        laptop.await(before, () -> laptop.in("db", STATE));
+    }
+
+    private void aBusyContainerIsPausedForItsBackup() {
+        String before = laptop.in("db", STATE);
+        shell("docker exec -d $(docker ps -qf label=db) sh -c 'while :; do echo >>/db/log; sleep 0.1; done'");
+        assertThat(shell("slipway backup schedule --volumes --to $HOME/store --key-file backup.key"))
+                .contains("4 of 4 backed up");
+        assertThat(laptop.get("/system/events")).containsPattern("paused_ms\\W+[1-9]");
+        assertThat(shell("find store -user root; docker ps -qf status=paused")).isEmpty();
+        laptop.in("db", "echo later >/db/base/rows");
+        shell("slipway backup restore db --yes");
         laptop.await(before, () -> laptop.in("db", STATE));
     }
 }

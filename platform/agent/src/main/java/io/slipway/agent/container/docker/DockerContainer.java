@@ -9,6 +9,7 @@ import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ContainerUsage;
 import io.slipway.agent.container.Exec;
+import io.slipway.agent.container.Freezer;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo.PortMapping;
@@ -54,6 +55,7 @@ final class DockerContainer implements Container {
     private final Engine engine;
     private final Clock clock;
     private final ContainerSpec spec;
+    private final Freezer freezer;
     private final Started started;
     private final ContainerOutput output;
     private final Optional<String> image;
@@ -80,6 +82,7 @@ final class DockerContainer implements Container {
         this.spec = spec;
         this.started = started;
         this.output = output;
+        this.freezer = new Freezer(new EnginePause(engine, started.id(), spec.records()));
         this.path = "/containers/" + started.id();
         this.cpuMilli = new AtomicLong(spec.limits().cpuMilli());
     }
@@ -98,6 +101,7 @@ final class DockerContainer implements Container {
     void watch() {
         engine.run(() -> {
             try {
+                new EnginePause(engine, started.id(), spec.records()).thaw(); // of an earlier agent process
                 Future<?> copying = engine.threads().submit(this::copyOutput);
                 ContainerExit exit = awaitEnd();
                 ended.countDown();
@@ -276,6 +280,7 @@ final class DockerContainer implements Container {
         long deadline = clock.nanoTime() + grace.toNanos();
         engine.run(() -> {
             try {
+                freezer.cancel();
                 while (ended.getCount() > 0) {
                     requestStop(Duration.ofNanos(Math.max(0, deadline - clock.nanoTime())));
                     pause();
@@ -424,5 +429,10 @@ final class DockerContainer implements Container {
     @Override
     public List<Long> processIds() {
         return started.processIds();
+    }
+
+    @Override
+    public Freezer freezer() {
+        return freezer;
     }
 }

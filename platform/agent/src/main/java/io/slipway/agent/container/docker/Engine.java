@@ -271,4 +271,8 @@ final class Engine implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
     }
+
+    Path socket() {
+        return socket;
+    }
 }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,11 @@ final class EngineTools implements ForeignFiles, FileTools {
     private final DockerSettings settings;
     private final Set<ContainerId> wanted;
     private final AtomicLong numbers;
+    private final @Nullable Reach reach;
     private volatile boolean proven;
+
+    /** What the programs of {@link #connected} have beside their folder. */
+    private record Reach(List<Path> written, List<Path> read) {}
 
     /**
      * @param wanted the containers that are no orphans
@@ -49,6 +54,22 @@ final class EngineTools implements ForeignFiles, FileTools {
         this.settings = settings;
         this.wanted = wanted;
         this.numbers = new AtomicLong(now.toEpochMilli());
+        this.reach = null;
+    }
+
+    private EngineTools(EngineTools plain, Reach reach) {
+        this.engine = plain.engine;
+        this.settings = plain.settings;
+        this.wanted = plain.wanted;
+        this.numbers = plain.numbers;
+        this.reach = reach;
+    }
+
+    @Override
+    public FileTools connected(List<Path> written, List<Path> read) {
+        List<Path> withAuthorities = new ArrayList<>(read);
+        withAuthorities.addAll(List.of(Path.of("/etc/ssl"), Path.of("/etc/pki")));
+        return new EngineTools(this, new Reach(written, withAuthorities));
     }
 
     @Override
@@ -157,7 +178,14 @@ final class EngineTools implements ForeignFiles, FileTools {
                 .put("UsernsMode", "host")
                 .put("Init", false);
         host.putArray("SecurityOpt").add("no-new-privileges").add("label=disable");
-        MachinePrograms.addTo(host);
+        if (reach == null) {
+            MachinePrograms.addTo(host);
+        } else {
+            MachinePrograms.addTo(host.put("NetworkMode", "host"), reach.read().toArray(Path[]::new));
+            for (Path more : reach.written()) {
+                ContainerRequest.bind(host, more.toRealPath(), more.toString(), false);
+            }
+        }
         ContainerRequest.bind(host, Files.exists(folder) ? folder.toRealPath() : folder, folder.toString(), false);
         PauseImage.provide(engine);
         JsonNode created = engine.send(

@@ -8,6 +8,7 @@ import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ContainerUsage;
 import io.slipway.agent.container.Exec;
+import io.slipway.agent.container.Freezer;
 import io.slipway.mesosapi.ContainerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -52,6 +53,7 @@ final class ProcessContainer implements Container {
 
     private final ProcessRuntime runtime;
     private final ContainerSpec spec;
+    private final Freezer freezer;
     private final SupervisorFiles records;
     private final SupervisorFiles.TaskProcess recorded;
     private final ContainerProcesses processes;
@@ -98,6 +100,7 @@ final class ProcessContainer implements Container {
         boolean ownsId = !recovered || (sameBoot && runtime.table().alive(recorded.task(), recorded.taskStart()));
         this.processes = new ContainerProcesses(
                 runtime.table(), cgroup, ProcessContainerizer.marker(spec), ownsId ? recorded.task() : 0);
+        this.freezer = new Freezer(new StopSignals(processes::processes));
         this.terminal = Files.exists(records.keys());
         this.keepsAccounts = new TaskView(spec.records()).exists();
         this.started = records.started();
@@ -153,6 +156,7 @@ final class ProcessContainer implements Container {
     @Override
     public void stop(Duration grace) {
         runtime.run(() -> {
+            freezer.cancel();
             stopNow(grace);
             checkSoon();
         });
@@ -348,5 +352,10 @@ final class ProcessContainer implements Container {
     @Override
     public List<Long> processIds() {
         return processes.processes();
+    }
+
+    @Override
+    public Freezer freezer() {
+        return freezer;
     }
 }

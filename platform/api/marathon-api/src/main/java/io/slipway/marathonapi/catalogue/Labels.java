@@ -4,6 +4,7 @@ import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.words.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +49,11 @@ public final class Labels {
     public static Optional<Label> find(String name) {
         String general = INDEX.matcher(name).replaceFirst("_0_");
         return ALL.stream().filter(label -> label.isNamed(general)).findFirst();
+    }
+
+    /** Returns the label that a field of {@code backup} stands for; empty for an unknown field. */
+    public static Optional<Label> ofBackup(String field) {
+        return find("SLIPWAY_BACKUP_" + field.toUpperCase(Locale.ROOT)).filter(Label::forUsers);
     }
 
     /** What is wrong with the names and values of these labels. */

@@ -17,6 +17,7 @@ final class BackupStatusCommand extends BackupVerb {
 
     @Override
     void execute() {
-        new BackupReport(terminal(), json()).show(client().backups().status());
+        new BackupReport(terminal(), json())
+                .show(client().backups().status(), BackupReport.covered(client().backups()));
     }
 }

@@ -46,12 +46,23 @@ public final class BackupOptions {
             description = "Also keep the last backup of each of N days. At first: 14.")
     private @Nullable Integer keepDays;
 
+    @Option(names = "--volumes", description = "Also back up all volumes, with restic on their nodes.")
+    private boolean volumes;
+
+    @Option(names = "--no-volumes", description = "Stop the backups of volumes. Existing ones stay.")
+    private boolean noVolumes;
+
     @Mixin
     private S3Options s3 = new S3Options();
 
     /** Whether none of them was given. */
     public boolean isEmpty() {
-        return keyFile == null && !changeKey && fields().isEmpty();
+        return keyFile == null && !changeKey && !volumes && !noVolumes && fields().isEmpty();
+    }
+
+    /** Whether they switch the backups of volumes on. */
+    public boolean addsVolumes() {
+        return volumes;
     }
 
     /** Whether a key was named. */
@@ -66,12 +77,18 @@ public final class BackupOptions {
         if (present.isEmpty() && (to == null || keyFile == null)) {
             throw CommandException.usage("there is no schedule yet; the first one needs --to and --key-file");
         }
+        if (volumes && noVolumes) {
+            throw CommandException.usage("--volumes and --no-volumes cannot be used together");
+        }
         if (changeKey && keyFile == null) {
             throw CommandException.usage("--change-key needs --key-file with the file for the new key");
         }
         Optional<SealingKey> key = Optional.ofNullable(keyFile).map(file -> key(file, present, terminal));
         key.ifPresent(it -> fields.put("key", Json.of(it.hex())));
         backups.schedule(Json.object(fields));
+        if (volumes || noVolumes) {
+            backups.coverVolumes(volumes).forEach(obstacle -> terminal.note("slipway: warning: " + obstacle + "."));
+        }
         return key;
     }
 

@@ -3,9 +3,12 @@ package io.slipway.cli.command;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Backups;
+import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.time.Pause;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Shows the state of scheduled backups, for the command line and the installer. */
 public record BackupReport(Terminal terminal, boolean json) {
@@ -26,7 +29,47 @@ public record BackupReport(Terminal terminal, boolean json) {
         if (status.at("failure", "retry").flag(false)) {
             throw new CommandException(status.at("failure", "message").text("") + ". The leader will try again.");
         }
-        show(status);
+        Optional<Backups.Data> data = covered(backups);
+        while (data.isPresent() && data.get().completedRun() < run) {
+            Pause.unlessInterrupted(POLL_INTERVAL);
+            data = covered(backups);
+        }
+        show(status, data);
+        List<String> failures = data.stream()
+                .flatMap(all -> all.volumes().stream())
+                .filter(Backups.DataVolume::failed)
+                .map(one -> "\n  " + one.id() + ": " + one.note())
+                .toList();
+        if (!failures.isEmpty()) {
+            throw new CommandException("the backup of " + Format.count(failures.size(), "volume")
+                    + " has failed, and the leader will try again:" + String.join("", failures));
+        }
+    }
+
+    /** Returns the volumes if the schedule covers them, which that of an earlier release does not. */
+    public static Optional<Backups.Data> covered(Backups backups) {
+        try {
+            return Optional.of(backups.data("/")).filter(Backups.Data::volumesOn);
+        } catch (ClientException e) {
+            if (e.status() == 403 || e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Shows a status of the API, with the volumes that the schedule covers. */
+    public void show(Json status, Optional<Backups.Data> data) {
+        show(data.map(all -> status.with("volumes", all.json().get("volumes"))).orElse(status));
+        if (!json && data.isPresent()) {
+            List<Backups.DataVolume> all = data.get().volumes().stream()
+                    .filter(one -> !one.state().equals("removed"))
+                    .toList();
+            long saved = all.stream()
+                    .filter(one -> one.last().isPresent() && !one.failed())
+                    .count();
+            line("Volumes", saved + " of " + all.size() + " backed up; 'slipway backup data' lists them");
+        }
     }
 
     /** Shows a status of the API. */

@@ -78,6 +78,11 @@ record ShortForm(Draft draft, Member member) {
             secrets(at("env"));
         }
         hosts();
+        draft.take(at("backup"))
+                .fields()
+                .forEach((field, value) -> Labels.ofBackup(field)
+                        .filter(any -> !value.equals(Json.NULL) && !draft.isFaulty(at("backup", field)))
+                        .ifPresent(label -> label(label.name(), value, at("backup", field))));
         LABELS.forEach((field, label) -> label(label, draft.take(at(field)), at(field)));
     }
 
@@ -99,6 +104,7 @@ record ShortForm(Draft draft, Member member) {
                 !labels.get("HAPROXY_0_VHOST").isMissing()
                         && !(labels.get("HAPROXY_GROUP").isMissing()
                                 && labels.get("HAPROXY_0_GROUP").isMissing());
+            case "backup" -> labels.fields().keySet().stream().anyMatch(name -> name.startsWith("SLIPWAY_BACKUP_"));
             case "tls" -> !labels.get("HAPROXY_0_REDIRECT_TO_HTTPS").isMissing();
             default -> labels.fields().keySet().stream().anyMatch(name -> name.equals(LABELS.get(field)));
         };

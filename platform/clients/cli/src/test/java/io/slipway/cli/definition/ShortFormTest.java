@@ -139,4 +139,17 @@ class ShortFormTest {
                         .text())
                 .contains(":80");
     }
+
+    @Test
+    void backupStandsForLabels() {
+        TranslatedDefinition translated = read("backup: {before: dump, only: [a, b/c], pause: 1m, off: false}");
+        assertThat(translated.faults()).isEmpty();
+        assertThat(translated.json())
+                .isEqualTo(
+                        yaml(
+                                "{id: a, labels: {SLIPWAY_BACKUP_BEFORE: dump, SLIPWAY_BACKUP_ONLY: 'a,b/c', SLIPWAY_BACKUP_PAUSE: 60, SLIPWAY_BACKUP_OFF: false}}"));
+        assertThat(read("backup: {only: [a, ../b]}").faults()).hasSize(1);
+        assertThat(read("backup: {exclude: /a}").faults()).hasSize(1);
+        assertThat(read("backup: {befor: a}").faults()).hasSize(1);
+    }
 }

@@ -199,12 +199,14 @@ public final class Translation {
         }
 
         order(service, draft);
+        BackupLabels.add(service.get(Service.EXTENSION, "backup"), draft, notes);
         if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
             draft.label(DataUse.MOVABLE_LABEL, "true", service.get(Service.EXTENSION, "movable"));
         }
         Yaml overlay = service.get(Service.EXTENSION)
                 .without("movable")
                 .without(Mounts.CHOICES)
+                .without("backup")
                 .without("job")
                 .without("id");
         if (!overlay.fields().isEmpty()) {

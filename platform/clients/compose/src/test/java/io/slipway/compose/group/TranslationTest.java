@@ -260,6 +260,13 @@ class TranslationTest {
     }
 
     @Test
+    void translatesBackupsIntoLabels() {
+        assertThat(app(LAPTOP, "x-slipway: {backup: {before: dump, only: [a, b], pause: 1m}}"))
+                .contains("SLIPWAY_BACKUP_BEFORE:dump", "SLIPWAY_BACKUP_ONLY:a,b", "SLIPWAY_BACKUP_PAUSE:60")
+                .doesNotContain("backup:");
+    }
+
+    @Test
     void translatesCommandsChecksSecretsAndItsOwnExtension() {
         assertThat(app(
                         LAPTOP,

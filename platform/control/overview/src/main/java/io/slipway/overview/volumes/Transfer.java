@@ -51,7 +51,11 @@ final class Transfer {
             @Nullable String from,
             @Nullable String to,
             @Nullable String engine,
-            @Nullable Boolean archive) {}
+            @Nullable Boolean archive,
+            @Nullable FromBackup backup) {}
+
+    /** A scheduled backup as the source of a restore, with the app and the origin of its volume. */
+    record FromBackup(String app, String origin, long number) {}
 
     /**
      * @param state {@code running}, {@code open} while the client has to send or read, {@code done} or {@code

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.placement.Node;
 import io.slipway.runtime.component.ComponentContext;
@@ -132,7 +133,10 @@ final class TransferRun {
         VolumeLocation volume = location();
         VolumeLocation target = restoredAs(volume);
         try (AgentVolumes.Session writing = write(target, item, from != null)) {
-            if (from == null) {
+            if (transfer.order().backup() != null) {
+                transfer.step(
+                        "reading and verifying the backup on " + writing.agent().host());
+            } else if (from == null) {
                 transfer.open(writing);
             } else {
                 copy(
@@ -312,11 +316,18 @@ final class TransferRun {
         VolumeOperations.Known known = of.known();
         boolean forImage = known != null
                 && known.users().stream().anyMatch(user -> !user.images().isEmpty());
-        return agent(volume)
-                .open(
-                        "write",
-                        new VolumeCalls.Write(
-                                found.framework(), volume.persistenceId(), volume.disk(), forImage, setuid, time));
+        VolumeCalls.Write write =
+                new VolumeCalls.Write(found.framework(), volume.persistenceId(), volume.disk(), forImage, setuid, time);
+        Transfer.FromBackup backup = transfer.order().backup();
+        if (backup == null) {
+            return agent(volume).open("write", write);
+        }
+        decide(VolumeOperations::inventory).volumes().stream()
+                .filter(source -> source.location().origin().equals(backup.origin()))
+                .forEach(source -> source.users().forEach(review));
+        BackupCalls.Repository repository =
+                catalog.backups().find(backup.app(), backup.origin()).join().repository();
+        return agent(volume).open("restore", new BackupCalls.Restore(write, repository, backup.number()));
     }
 
     private AgentVolumes agent(VolumeLocation volume) {

@@ -8,11 +8,13 @@ import io.slipway.master.Master;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.VolumeCalls;
+import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.VolumeNames;
 import io.slipway.scheduler.operations.VolumeOperations;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the scheduler's volumes with the folders on the agents. Thread-safe. */
 record VolumeCatalog(
-        Scheduler scheduler, Master master, Function<String, CompletionStage<Optional<HttpHandler>>> agents) {
+        Scheduler scheduler,
+        Master master,
+        Function<String, CompletionStage<Optional<HttpHandler>>> agents,
+        VolumeBackups backups) {
     private static final String NO_FOLDER = "its node has no folder for it";
     private static final long WAIT_SECONDS = 15;
 
@@ -44,6 +49,7 @@ record VolumeCatalog(
      * @param kind "persistent" for that of an instance, "named", "engine" or "host"
      * @param names its full name, and earlier ones that still work
      * @param users the apps and pods that mount it, and the jobs by their paths
+     * @param lastBackup the time of its last good backup; null if it has none
      * @param recorded whether the masters know it
      * @param instance null, like the path, for a folder that is not on record
      * @param note why it is in that state, or what is wrong with it
@@ -66,7 +72,8 @@ record VolumeCatalog(
             List<String> names,
             List<String> users,
             @Nullable String engine,
-            boolean recorded) {}
+            boolean recorded,
+            @Nullable Instant lastBackup) {}
 
     /** @param known null for a folder that is not on record */
     record Item(Row row, VolumeOperations.@Nullable Known known, VolumeCalls.@Nullable Stored stored) {
@@ -182,7 +189,7 @@ record VolumeCatalog(
                         TimeUnit.SECONDS);
     }
 
-    private static Found compare(VolumeOperations.Inventory inventory, List<Answer> answers, Predicate<PathId> wanted) {
+    private Found compare(VolumeOperations.Inventory inventory, List<Answer> answers, Predicate<PathId> wanted) {
         Map<AgentId, Answer> byAgent =
                 answers.stream().collect(Collectors.toMap(one -> one.agent().id(), one -> one));
         Set<String> recorded = new HashSet<>();
@@ -209,7 +216,7 @@ record VolumeCatalog(
                         .toList());
     }
 
-    private static Item item(VolumeOperations.Known known, @Nullable Answer answer) {
+    private Item item(VolumeOperations.Known known, @Nullable Answer answer) {
         VolumeLocation at = known.location();
         Optional<VolumeCalls.Stored> stored = Stream.ofNullable(answer)
                 .flatMap(one -> one.volumes().stream())
@@ -237,7 +244,8 @@ record VolumeCatalog(
                 at.names(),
                 known.users().stream().map(user -> user.id().toString()).toList(),
                 at.engine(),
-                true);
+                true,
+                backups.lastBackup(at.origin()).orElse(null));
         return new Item(row, known, stored.orElse(null));
     }
 
@@ -278,6 +286,7 @@ record VolumeCatalog(
                 List.of(),
                 List.of(),
                 stored.engine(),
-                false);
+                false,
+                null);
     }
 }

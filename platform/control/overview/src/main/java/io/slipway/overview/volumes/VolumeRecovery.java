@@ -4,6 +4,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.placement.Node;
 import io.slipway.resources.Attributes;
 import io.slipway.scheduler.Scheduler;
@@ -22,10 +23,13 @@ import java.util.stream.Stream;
  * task has. Without their records, their apps would start on new ones.
  */
 public record VolumeRecovery(
-        Scheduler scheduler, Master master, Function<String, CompletionStage<Optional<HttpHandler>>> agents) {
+        Scheduler scheduler,
+        Master master,
+        Function<String, CompletionStage<Optional<HttpHandler>>> agents,
+        VolumeBackups backups) {
     /** Puts them on record, and returns sentences for the operator. */
     public CompletableFuture<List<String>> run() {
-        return new VolumeCatalog(scheduler, master, agents)
+        return new VolumeCatalog(scheduler, master, agents, backups)
                 .find(PathId.ROOT, false, any -> true)
                 .thenCompose(found -> {
                     Set<String> absent = found.items().stream()

@@ -24,6 +24,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.overview.OverviewApi;
+import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.metrics.Meter;
@@ -40,6 +41,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * {@code /slipway/v1/volumes}; see {@code docs/apps/volumes.md}. Permissions depend on the parameter {@code app}, so
@@ -88,8 +90,9 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                             TRANSFER,
                             Need.CHANGE,
                             "Starts to create, back up, restore or move a volume.")
-                    .about(OWNER)
-                    .query(APP)
+                    .about((request, path) ->
+                            apps(request).map(PathId::toString).toList())
+                    .query(APP, Parameter.text("backupOf", "The app whose backup is restored, if it is another."))
                     .reads(Transfer.Order.class)
                     .returns(200, Transfer.Status.class)
                     .by((api, request, path) -> api.start(request, path.get("id"))),
@@ -142,9 +145,11 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             ComponentContext context,
             Scheduler scheduler,
             Master master,
-            Function<String, CompletionStage<Optional<HttpHandler>>> agents) {
+            Function<String, CompletionStage<Optional<HttpHandler>>> agents,
+            VolumeBackups backups) {
         this.context = context;
-        this.catalog = new VolumeCatalog(scheduler, master, agents);
+        this.catalog = new VolumeCatalog(scheduler, master, agents, backups);
+        backups.workWith(new CatalogNodes(catalog));
         context.metrics().declare(METERS);
     }
 
@@ -158,6 +163,12 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
 
     private static PathId app(HttpRequest request) {
         return PathId.absolute(request.query().first("app").orElse("/"));
+    }
+
+    /** Returns the apps whose data a transfer reads or replaces. */
+    private static Stream<PathId> apps(HttpRequest request) {
+        return Stream.concat(Stream.of(app(request)), request.query().first("backupOf").map(PathId::absolute).stream())
+                .distinct();
     }
 
     private static long number(HttpRequest request, String name) {
@@ -303,16 +314,23 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
      * tasks.
      */
     private void review(HttpRequest request) {
-        Optional.of(app(request))
+        apps(request)
                 .filter(app -> !app.isRoot())
-                .flatMap(catalog.scheduler().snapshot().root()::runSpec)
-                .ifPresent(reviewOf(request)::checkVolumesOf);
+                .flatMap(app -> catalog.scheduler().snapshot().root().runSpec(app).stream())
+                .forEach(reviewOf(request)::checkVolumesOf);
     }
 
     private static Transfer.Order order(HttpRequest request) {
         Transfer.Order order = body(request, Transfer.Order.class);
         if (!order.kind().matches("backup|restore|move|create")) {
             throw ApiError.badRequest("kind '" + order.kind() + "': expected backup, restore or move, or create");
+        }
+        Transfer.FromBackup backup = order.backup();
+        if (backup != null && (!order.kind().equals("restore") || order.from() != null)) {
+            throw ApiError.badRequest("the field backup is only for a restore without the field from");
+        }
+        if (backup != null && apps(request).noneMatch(app -> app.toString().equals(backup.app()))) {
+            throw ApiError.badRequest("the backup is of " + backup.app() + "; name that in the parameter backupOf");
         }
         return order;
     }

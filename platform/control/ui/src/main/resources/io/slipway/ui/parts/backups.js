@@ -1,4 +1,4 @@
-// Scheduled backups: their state, and the files at their location.
+// Scheduled backups: their state, the files at their location, and all data with its last backup.
 import { html } from 'htm/preact';
 import { send } from '../core/api.js';
 import { useData } from '../core/data.js';
@@ -54,4 +54,26 @@ const Scheduled = () => html`
       <${Card}><p>No backups are scheduled. See <code>slipway backup schedule --help</code>.</p><//>`)}
   <//>`;
 
-export const Backups = () => (may.operate() ? html`<${Scheduled} />` : html`<${Card}><p>Only operators and admins see backups.</p><//>`);
+const DATA = [
+  { name: 'Data', cell: one => html`${one.name}<small>${one.instance === undefined ? one.path : `Instance ${one.instance}, ${one.path}`}</small>` },
+  { name: 'State', minor: true, cell: one => html`${one.state}<small>${one.host}</small>` },
+  { name: 'Last good backup', cell: ({ last }) => (last ? html`<${Time} at=${last.time} />` : 'None') },
+  { name: 'Size', minor: true, cell: ({ last }) => last?.bytes !== undefined && bytes(last.bytes) },
+  { name: 'Note', cell: one => (one.note ? sentence(one.note) : one.pending && 'A backup is under way.') },
+];
+
+const dataRows = ({ clusterBackup, volumes }) => [
+  { id: 'cluster', name: 'Cluster state', state: 'present', host: 'masters', last: clusterBackup && { time: clusterBackup } },
+  ...volumes.map(one => ({ ...one, id: one.origin })),
+];
+
+const Data = () => html`
+  <${Card} title="Data">
+    <${Loaded} state=${useData(`${BACKUPS}/data`, { every: 5000 })}>
+      ${data => html`
+        ${!data.volumesOn && html`<p>Volumes get no backups now. An admin starts them with <code>slipway backup schedule --volumes</code>.</p>`}
+        <${Table} label="Data" columns=${DATA} rows=${dataRows(data)} />`}
+    <//>
+  <//>`;
+
+export const Backups = () => html`${may.operate() && html`<${Scheduled} />`}<${Data} />`;

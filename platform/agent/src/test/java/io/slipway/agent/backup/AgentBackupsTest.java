@@ -1,0 +1,121 @@
+package io.slipway.agent.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.agent.staging.ForeignFiles;
+import io.slipway.mesosapi.agent.BackupCalls;
+import io.slipway.mesosapi.agent.VolumeCalls;
+import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Needs({Need.RESTIC, Need.LINUX})
+class AgentBackupsTest {
+    @TempDir
+    Path folder;
+
+    private Path volume;
+    private AgentBackups backups;
+    private BackupCalls.Repository repository;
+
+    @BeforeEach
+    void start() throws IOException {
+        volume = Files.createDirectory(folder.resolve("db#[data]"));
+        Files.createFile(Files.createDirectory(folder.resolve("store")).resolve("slipway-0a1b2c3d.backup"));
+        repository = new BackupCalls.Repository(location("store"), "volumes/db", "it's secret");
+        backups = agent(System.getenv("PATH"));
+    }
+
+    private BackupCalls.Location location(String name) {
+        return new BackupCalls.Location(folder.resolve(name).toString(), "", "", "", "", "0a1b2c3d");
+    }
+
+    private AgentBackups agent(String path) {
+        return new AgentBackups(
+                folder.resolve("work"), Map.of("PATH", path), ForeignFiles.NONE, id -> List.of(), Clock.system());
+    }
+
+    private static String shell(Path in, String script) {
+        return Commands.run("sh", "-ec", "cd \"$0\"; " + script, in.toString()).strip();
+    }
+
+    private BackupCalls.Taken take(List<String> only, String... exclude) throws Exception {
+        BackupCalls.Rules rules = new BackupCalls.Rules(
+                only, List.of(exclude), false, false, Duration.ofSeconds(60), Duration.ofSeconds(60));
+        return backups.take(new BackupCalls.Take("f", "db", repository, rules, new BackupCalls.Keep(2, 0)), volume);
+    }
+
+    private Path restore(long number) throws IOException {
+        Path target = Files.createTempDirectory(folder, "restored");
+        backups.restore(
+                new BackupCalls.Restore(new VolumeCalls.Write("f", "db", null, false, false, ""), repository, number),
+                target);
+        return target;
+    }
+
+    @Test
+    void savesWhatIsSelectedAndRefusesWhatIsTornOrDamaged() throws Exception {
+        take(List.of());
+        assertThat(restore(1)).isEmptyDirectory();
+
+        shell(
+                volume,
+                "chmod 751 .; mkdir -p a/b/cache a/c a/d e; touch .top a/b/cache/x a/c/1 a/d/2 e/3; seq 9999 >a/b/rows; ln -s ../store link");
+        assertThat(take(List.of("a/b", "./a/c/", "a/b/rows"), "a/b/cache").paused())
+                .isZero();
+        assertThat(shell(restore(2), "echo $(stat -c %a .) $(find . ! -type d | sort)"))
+                .isEqualTo("751 ./a/b/rows ./a/c/1");
+        assertThatThrownBy(() -> take(List.of("link/volumes"))).hasMessageContaining("has a symbolic link");
+
+        Process stranger = new ProcessBuilder("sh", "-c", "while :; do echo >>e/3; sleep 0.02; done")
+                .directory(volume.toFile())
+                .start();
+        try {
+            assertThatThrownBy(() -> take(List.of())).hasMessageContaining("something else writes");
+            assertThat(take(List.of(), "e").warning()).isEmpty();
+        } finally {
+            stranger.destroyForcibly().waitFor();
+        }
+        assertThat(backups.snapshots(repository).snapshots())
+                .map(BackupCalls.Snapshot::number)
+                .containsExactly(3L, 2L);
+        assertThat(shell(Path.of(repository.url()), "ls snapshots | wc -l")).isEqualTo("2");
+
+        shell(
+                Path.of(repository.url()),
+                "for pack in data/*/*; do chmod u+w $pack; head -c $(stat -c %s $pack) /dev/zero >$pack; done");
+        assertThatThrownBy(() -> restore(3)).hasMessageContaining("restic has ended with 1");
+        assertThat(folder.resolve("work/scratch")).isEmptyDirectory();
+    }
+
+    @Test
+    void namesWhatANodeLacks() {
+        assertThat(backups.check(location("store")).obstacle()).isEmpty();
+        assertThat(backups.check(location("")).obstacle()).contains("does not have the backups of the masters");
+        assertThat(agent(folder.toString()).check(location("store")).obstacle()).contains("restic is not installed");
+    }
+
+    @Test
+    void retentionGoesByNumbersAndSparesForeignSnapshots() {
+        List<ResticSnapshot> all = List.of(
+                new ResticSnapshot("ahead", "2090-01-01T00:00:00Z", List.of("slipway", "good", "number=1")),
+                new ResticSnapshot("daily", "2030-01-01T10:00:00+01:00", List.of("slipway", "good", "number=9")),
+                new ResticSnapshot("newest", "2030-01-02T00:00:00Z", List.of("slipway", "good", "number=10")),
+                new ResticSnapshot("torn", "2030-01-02T01:00:00Z", List.of("slipway")),
+                new ResticSnapshot("foreign", "2020-01-01T00:00:00Z", List.of()));
+        assertThat(ResticSnapshot.expired(all, Instant.parse("2030-01-02T02:00:00Z"), new BackupCalls.Keep(2, 2)))
+                .containsExactly("ahead", "torn");
+    }
+}

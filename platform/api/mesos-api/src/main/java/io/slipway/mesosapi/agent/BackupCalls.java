@@ -1,0 +1,103 @@
+package io.slipway.mesosapi.agent;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** The bodies of the requests by which the leader has an agent work on the backups of a volume. */
+public final class BackupCalls {
+    private BackupCalls() {}
+
+    /**
+     * The location of the cluster's backups. The values for S3 are empty for a folder.
+     *
+     * @param address an absolute path, or {@code s3://bucket/folder}
+     * @param credentials {@code ACCESS-KEY:SECRET-KEY}, possibly with a session token on a second line
+     * @param authorities certificates in PEM
+     * @param series is in the names of the masters' files, by which an agent recognizes their folder
+     */
+    public record Location(
+            String address, String endpoint, String region, String credentials, String authorities, String series) {
+        public boolean isFolder() {
+            return endpoint.isEmpty();
+        }
+
+        /** Returns the same for a check at a time when the masters may have no file there yet. */
+        public Location unwritten() {
+            return new Location(address, endpoint, region, credentials, authorities, "");
+        }
+
+        @Override
+        public String toString() {
+            return address;
+        }
+    }
+
+    /**
+     * The restic repository of one volume. At {@code /volumes/snapshots} it starts a session whose output is
+     * {@link Snapshots}.
+     *
+     * @param path relative to the location
+     */
+    public record Repository(Location location, String path, String password) {
+        /** Returns its name for restic. */
+        public String url() {
+            String place = location.address().replaceFirst("/+$", "") + "/" + path;
+            return location.isFolder()
+                    ? place
+                    : "s3:" + location.endpoint().replaceFirst("/+$", "") + place.substring("s3:/".length());
+        }
+
+        @Override
+        public String toString() {
+            return url();
+        }
+    }
+
+    /**
+     * What to save of a volume. Paths are relative to it.
+     *
+     * @param only empty for the whole volume
+     * @param prepared whether a command writes {@code only}, so that the whole volume is saved if none has run
+     * @param elsewhere whether {@code only} may be meant for another volume of the same app
+     * @param pause the longest pause of its tasks; zero forbids one
+     * @param timeout of each command in a task
+     */
+    public record Rules(
+            List<String> only,
+            List<String> exclude,
+            boolean prepared,
+            boolean elsewhere,
+            Duration pause,
+            Duration timeout) {}
+
+    /** Keeps so many of the newest backups, and the last one of so many days that have one. */
+    public record Keep(int newest, int days) {}
+
+    /** {@code /volumes/backup}: a session whose output is {@link Taken}. */
+    public record Take(String framework, String id, Repository repository, Rules rules, Keep keep) {}
+
+    /**
+     * A good backup.
+     *
+     * @param number counts the backups of a repository, and gives their order whatever the clocks say
+     * @param bytes the size of its files
+     */
+    public record Snapshot(long number, Instant time, long bytes) {}
+
+    /** @param warning what has failed although the backup is good; may be empty */
+    public record Taken(Snapshot snapshot, Duration paused, String warning) {}
+
+    /** The good backups of a repository, newest first. */
+    public record Snapshots(List<Snapshot> snapshots) {}
+
+    /** {@code /volumes/restore}: as {@link VolumeCalls.Write}, with a backup in place of the input. */
+    public record Restore(VolumeCalls.Write write, Repository repository, long number) {}
+
+    /**
+     * The response of {@code /volumes/check} to a {@link Location}.
+     *
+     * @param obstacle why the agent cannot take backups; empty if it can
+     */
+    public record Ability(String obstacle) {}
+}

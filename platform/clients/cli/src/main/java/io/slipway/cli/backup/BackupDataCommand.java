@@ -1,0 +1,57 @@
+package io.slipway.cli.backup;
+
+import io.slipway.cli.app.Apps;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.Backups;
+import io.slipway.client.Backups.DataVolume;
+import io.slipway.client.Backups.Snapshot;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Lists everything that has data, with its last good backup. */
+@Command(
+        name = "data",
+        description = {"Lists everything that has data, with its last good backup."},
+        footer = {"%nExamples:", "  slipway backup data", "  slipway backup data /shop --json"})
+final class BackupDataCommand extends BackupVerb {
+    @Parameters(arity = "0..1", paramLabel = "PATH", description = "An app, pod or group. Default: all.")
+    private String path = "/";
+
+    BackupDataCommand(Context context) {
+        super(context);
+    }
+
+    @Override
+    void execute() {
+        Backups.Data data = client().backups().data(Apps.absolute(path));
+        if (json()) {
+            terminal().json(data.json());
+            return;
+        }
+        Table table = new Table("DATA", "INSTANCE", "PATH", "STATE", "NODE", "LAST BACKUP", "BYTES", "NOTE");
+        table.row("cluster state", "-", "-", "present", "masters", age(data.clusterBackup()), "-", "");
+        for (DataVolume one : data.volumes()) {
+            table.row(
+                    one.state().equals("removed") ? one.origin() : one.name(),
+                    one.instance().map(String::valueOf).orElse("-"),
+                    one.path(),
+                    one.state(),
+                    one.host(),
+                    age(one.last().map(Snapshot::time)),
+                    one.last().map(last -> Format.number(last.bytes())).orElse("-"),
+                    one.pending() && one.note().isEmpty() ? "a backup is under way" : one.note());
+        }
+        table.print(terminal());
+        if (!data.volumesOn() && !data.volumes().isEmpty()) {
+            terminal()
+                    .note("Volumes get no backups now. An admin starts them with 'slipway backup schedule --volumes'.");
+        }
+    }
+
+    private String age(Optional<String> time) {
+        return time.map(taken -> Format.since(taken, now()) + " ago").orElse("none");
+    }
+}

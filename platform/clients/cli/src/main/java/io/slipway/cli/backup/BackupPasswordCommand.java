@@ -1,0 +1,35 @@
+package io.slipway.cli.backup;
+
+import io.slipway.cli.connection.Context;
+import io.slipway.client.json.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Prints the variables with which restic opens the backups of a volume. */
+@Command(
+        name = "password",
+        description = {"Prints the variables with which restic opens the backups of a volume.", "It needs an admin."},
+        footer = {"%nExamples:", "  slipway backup password /shop/db"})
+final class BackupPasswordCommand extends BackupVerb {
+    @Mixin
+    private final DataChoice choice = new DataChoice();
+
+    BackupPasswordCommand(Context context) {
+        super(context);
+    }
+
+    @Override
+    void execute() {
+        Json access = client().backups().password(choice.one(client().backups()));
+        if (json()) {
+            terminal().json(access);
+        } else {
+            terminal().line("export RESTIC_REPOSITORY=" + quoted(access.get("repository")));
+            terminal().line("export RESTIC_PASSWORD=" + quoted(access.get("password")));
+        }
+    }
+
+    private static String quoted(Json text) {
+        return "'" + text.text("").replace("'", "'\\''") + "'";
+    }
+}

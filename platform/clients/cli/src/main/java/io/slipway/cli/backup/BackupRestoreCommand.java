@@ -1,0 +1,173 @@
+package io.slipway.cli.backup;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Consent;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.volume.TransferWatch;
+import io.slipway.client.Backups;
+import io.slipway.client.Backups.DataVolume;
+import io.slipway.client.Backups.Snapshot;
+import io.slipway.client.ClientException;
+import io.slipway.client.Volumes;
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Restores a volume from a backup, or all volumes whose nodes are lost. */
+@Command(
+        name = "restore",
+        description = {
+            "Restores a volume from a backup, or all volumes whose nodes are lost.",
+            "The data is verified before its users restart. The content before is kept as an orphan.",
+            "With a file and --home or --config it is 'slipway restore', which restores the masters."
+        },
+        footer = {
+            "%nExamples:",
+            "  slipway backup restore /shop/db --snapshot 12",
+            "  slipway backup restore /shop/db --from /shop/old-db",
+            "  slipway backup restore --lost --yes"
+        })
+final class BackupRestoreCommand extends BackupVerb {
+    @Mixin
+    private final DataChoice choice = new DataChoice();
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "N",
+            description = "Number in 'slipway backup snapshots'. Default: the newest.")
+    private @Nullable Long snapshot;
+
+    @Option(
+            names = "--from",
+            paramLabel = "VOLUME",
+            description = "Take the backup of this other volume, which may have been removed.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--to",
+            paramLabel = "NODE",
+            description = "Id or host of the new node for a lost volume. Default: any that fits.")
+    private @Nullable String to;
+
+    @Option(names = "--lost", description = "Restore all lost volumes, or those of the group VOLUME.")
+    private boolean lost;
+
+    @Mixin
+    private final Consent consent = new Consent();
+
+    private record Step(DataVolume target, DataVolume source, Snapshot snapshot) {}
+
+    BackupRestoreCommand(Context context) {
+        super(context);
+    }
+
+    @Override
+    void execute() {
+        List<String> failures = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
+        for (DataVolume target : targets()) {
+            attempt(target, failures, () -> steps.add(plan(target)));
+        }
+        if (!steps.isEmpty()) {
+            consent.require(
+                    context(),
+                    () -> steps.stream()
+                            .map(step -> "  " + text(step) + "\n")
+                            .collect(Collectors.joining("", "", "Restore this data, and restart its users?")),
+                    "nothing was restored");
+        }
+        List<Json> done = new ArrayList<>();
+        steps.forEach(step -> attempt(step.target(), failures, () -> done.add(restore(step))));
+        if (json()) {
+            terminal().json(Json.array(done));
+        } else if (steps.isEmpty() && failures.isEmpty()) {
+            terminal().line("No volume is lost. A volume counts as lost once its node is removed.");
+        }
+        if (!failures.isEmpty()) {
+            throw new CommandException("these volumes are still lost:" + String.join("", failures));
+        }
+    }
+
+    /** One lost volume must not keep the others from coming back. */
+    private void attempt(DataVolume volume, List<String> failures, Runnable work) {
+        try {
+            work.run();
+        } catch (CommandException | ClientException e) {
+            if (!lost) {
+                throw e;
+            }
+            failures.add("\n  " + volume.id() + ": " + e.getMessage());
+        }
+    }
+
+    private List<DataVolume> targets() {
+        if (lost) {
+            if (snapshot != null || from != null) {
+                throw CommandException.usage("--lost takes the newest backups; leave out --snapshot and --from.");
+            }
+            return client().backups().data(choice.group()).volumes().stream()
+                    .filter(one -> one.state().equals("lost") && choice.allows(one))
+                    .toList();
+        }
+        DataVolume target = choice.one(client().backups());
+        if (target.id().isEmpty()) {
+            throw new CommandException(
+                    "this volume was removed. Deploy an app with a volume, and run: slipway backup restore VOLUME --from '"
+                            + target.origin() + "'");
+        }
+
+        return List.of(target);
+    }
+
+    private Step plan(DataVolume target) {
+        Backups backups = client().backups();
+        DataVolume source = from == null
+                ? target
+                : DataChoice.named(
+                        from,
+                        backups.data("/").volumes().stream()
+                                .filter(one -> !one.origin().equals(target.origin()))
+                                .toList());
+        return new Step(
+                target,
+                source,
+                backups.snapshots(source).stream()
+                        .filter(one -> snapshot == null || one.number() == snapshot)
+                        .findFirst()
+                        .orElseThrow(() -> new CommandException(source.name() + " has no backup"
+                                + (snapshot == null
+                                        ? "."
+                                        : " " + snapshot + "; 'slipway backup snapshots' lists them."))));
+    }
+
+    private Json restore(Step step) {
+        Volumes.Transfer transfer = client().volumes()
+                .restoreBackup(step.target(), step.source(), step.snapshot(), Optional.ofNullable(to));
+        try (TransferWatch watch = new TransferWatch(context(), transfer)) {
+            watch.finish();
+        }
+        if (!json()) {
+            terminal().line("Restored " + text(step) + ".");
+        }
+        return Json.object()
+                .with("name", step.target().name())
+                .with("origin", step.target().origin())
+                .with("snapshot", step.snapshot().json());
+    }
+
+    private String text(Step step) {
+        DataVolume volume = step.target();
+        return volume.name()
+                + volume.instance()
+                        .map(index -> " (instance " + index + ", " + volume.path() + ")")
+                        .orElse("") + " from backup " + step.snapshot().number() + ", taken "
+                + Format.since(step.snapshot().time(), now()) + " ago";
+    }
+}

@@ -1,0 +1,42 @@
+package io.slipway.cli.backup;
+
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.Backups.Snapshot;
+import io.slipway.client.json.Json;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Lists the backups of a volume, newest first. */
+@Command(
+        name = "snapshots",
+        description = {"Lists the backups of a volume, newest first."},
+        footer = {"%nExamples:", "  slipway backup snapshots /shop/db"})
+final class BackupSnapshotsCommand extends BackupVerb {
+    @Mixin
+    private final DataChoice choice = new DataChoice();
+
+    BackupSnapshotsCommand(Context context) {
+        super(context);
+    }
+
+    @Override
+    void execute() {
+        List<Snapshot> all = client().backups().snapshots(choice.one(client().backups()));
+        if (json()) {
+            terminal().json(Json.array(all.stream().map(Snapshot::json).toList()));
+        } else if (all.isEmpty()) {
+            terminal().line("This volume has no backups.");
+        } else {
+            Table table = new Table("SNAPSHOT", "TAKEN", "AGE", "BYTES");
+            all.forEach(one -> table.row(
+                    String.valueOf(one.number()),
+                    one.time().replaceFirst("\\.\\d+", ""),
+                    Format.since(one.time(), now()),
+                    Format.number(one.bytes())));
+            table.print(terminal());
+        }
+    }
+}
