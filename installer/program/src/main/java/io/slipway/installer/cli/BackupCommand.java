@@ -48,6 +48,9 @@ final class BackupCommand extends HostsCommand {
                 throw CommandException.usage("the installer does not know the key " + key.get()
                         + " of the backups; name its file in --key-file");
             }
+            if (options.addsVolumes() || BackupReport.covered(backups).isPresent()) {
+                session.provideRestic();
+            }
             options.apply(backups, terminal()).ifPresent(files::useKey);
             files.send(backups);
             new BackupReport(terminal(), json()).run(backups);

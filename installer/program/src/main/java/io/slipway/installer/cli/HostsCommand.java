@@ -128,6 +128,7 @@ abstract class HostsCommand extends PhaseCommand {
             session.firstUser()
                     .make(session.cluster().answering(session.inventory().masters()), password, Ids.secure());
         }
+        session.provideResticIfUsed();
         Duration time = Duration.ofNanos(context().clock().nanoTime() - before);
         context().listener().result("deploy", Summaries.json(session, release, summary, time));
         Summaries.print(terminal(), json(), session, release, summary, time);

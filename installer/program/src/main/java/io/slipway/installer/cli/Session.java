@@ -1,5 +1,6 @@
 package io.slipway.installer.cli;
 
+import io.slipway.cli.command.BackupReport;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.Finalization;
 import io.slipway.client.ClientException;
@@ -29,6 +30,7 @@ import io.slipway.installer.rollout.TunnelledCluster;
 import io.slipway.installer.state.BackedUpFiles;
 import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
+import io.slipway.installer.steps.ResticStep;
 import io.slipway.runtime.id.Ids;
 import java.nio.file.Path;
 import java.util.List;
@@ -329,6 +331,38 @@ final class Session implements AutoCloseable {
             named.put("tls-key", file.file(certificate.key(), context.home()));
         });
         return new BackedUpFiles(state, file.path(), named);
+    }
+
+    /** Gives all agents restic. A host that fails is named, and does not keep the others from their backups. */
+    void provideRestic() {
+        ResticStep step = new ResticStep(
+                "",
+                inventory.ssh().commandTimeout(),
+                inventory.proxyVariables(List.of()),
+                context.environment().getOrDefault("PATH", ""));
+        fleet.onAll(inventory.hosts().stream().filter(HostSpec::runsTasks).toList(), (spec, host) -> step.provide(host))
+                .forEach((spec, outcome) -> {
+                    outcome.value()
+                            .flatMap(source -> source)
+                            .ifPresent(source -> note(spec.address() + ": installed restic from " + source));
+                    outcome.failure()
+                            .ifPresent(failure -> note(
+                                    "warning: " + spec.address() + " cannot back up volumes: " + failure.getMessage()));
+                });
+    }
+
+    /** Gives new agents restic if the cluster backs up volumes. The masters report those that lack it. */
+    void provideResticIfUsed() {
+        try {
+            if (backedUpFiles().key().isPresent()
+                    && BackupReport.covered(
+                                    cluster.answering(inventory.masters()).backups())
+                            .isPresent()) {
+                provideRestic();
+            }
+        } catch (HostException | ClientException | CredentialsException | RolloutException e) {
+            note("warning: new agents may lack restic: " + e.getMessage() + ". Run 'slipway install backup'.");
+        }
     }
 
     /** Sends the installer's files to the masters. A failure matters only if backups are in use. */

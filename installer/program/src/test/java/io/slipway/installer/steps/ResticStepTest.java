@@ -1,0 +1,38 @@
+package io.slipway.installer.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.installer.testing.FolderMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ResticStepTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aHostWithoutAMirrorGetsTheProgramOfThisMachineIfThatFits() throws IOException {
+        FolderMachine host =
+                new FolderMachine("host", Files.createDirectory(folder.resolve("host")), folder.resolve("starts"));
+        host.replaceTool("restic", "echo restic 0.12.1 compiled");
+        host.replaceTool("apt-get", "echo \"$http_proxy $*\" >" + folder.resolve("asked") + "; exit 100");
+        ResticStep step = new ResticStep(
+                host.root().toString(), Duration.ofMinutes(2), Map.of("http_proxy", "proxy"), folder.toString());
+        assertThatThrownBy(() -> step.provide(host)).hasMessageContaining("none to copy");
+        assertThat(folder.resolve("asked")).content().startsWith("proxy").contains("install restic");
+
+        Files.writeString(folder.resolve("restic"), "#!/bin/sh\nexit 126\n");
+        assertThatThrownBy(() -> step.provide(host)).hasMessageContaining("does not run there");
+        assertThat(host.root().resolve("usr/local/bin")).isEmptyDirectory();
+
+        Files.writeString(folder.resolve("restic"), "#!/bin/sh\necho restic 0.18.0 compiled\n");
+        assertThat(step.provide(host)).isPresent();
+        assertThat(step.provide(host)).isEmpty();
+    }
+}
