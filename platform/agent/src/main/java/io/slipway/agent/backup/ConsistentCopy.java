@@ -46,12 +46,17 @@ final class ConsistentCopy {
     /** Returns a consistent pass, or fails. */
     Restic.Pass take(Supplier<List<VolumeUser>> users, Duration pause) throws IOException {
         Restic.Pass last;
+        long nanos;
         boolean caughtUp;
         do {
             long start = clock.nanoTime();
             last = pass();
-            caughtUp = !pause.isZero() && clock.nanoTime() - start < SHORT.toNanos();
+            nanos = clock.nanoTime() - start;
+            caughtUp = nanos < Math.min(SHORT.toNanos(), pause.toNanos());
         } while (!last.consistent() && !caughtUp && drafts.size() < LIVE_PASSES);
+        if (!last.consistent() && !pause.isZero() && nanos > 2 * pause.toNanos()) {
+            throw new IOException(tooSlow(pause)); // a pause would stop the tasks in vain
+        }
         // A task that starts during a pause spoils that pass.
         for (int i = 0; i < PAUSED_PASSES && !last.consistent() && !pause.isZero(); i++) {
             last = pausedPass(users.get(), pause);
@@ -68,12 +73,15 @@ final class ConsistentCopy {
                         : "its files have changed while its tasks were paused, so something else writes to it");
     }
 
-    private Restic.Pass pausedPass(List<VolumeUser> users, Duration limit) throws IOException {
-        String late = "its changes cannot be saved within a pause of " + limit.toSeconds()
+    private static String tooSlow(Duration limit) {
+        return "its changes cannot be saved within a pause of " + limit.toSeconds()
                 + " s; raise backup.pause, or save a dump with backup.before and backup.only";
+    }
+
+    private Restic.Pass pausedPass(List<VolumeUser> users, Duration limit) throws IOException {
         long start = clock.nanoTime();
         try {
-            return TimeLimit.of(limit, late, () -> {
+            return TimeLimit.of(limit, tooSlow(limit), () -> {
                 for (VolumeUser user : users) {
                     user.container().freezer().freeze();
                 }

@@ -12,7 +12,7 @@ public final class VolumeBackup {
     private static final String PREPARE = """
         echo 'id: db
         cmd: exec sleep 86400
-        container: {volumes: [{containerPath: data, mode: RW, persistent: {size: 100}}]}' >db.yaml
+        container: {type: MESOS, volumes: [{containerPath: data, mode: RW, persistent: {size: 100}}]}' >db.yaml
         "$0" deploy --file db.yaml
         "$0" backup schedule --volumes --to "$PWD/store" --key-file key --cron '0 3 29 2 *'
         restic init

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,13 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 class VolumeBackupsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final String VOLUME =
-            "container: {volumes: [{containerPath: data, mode: RW, persistent: {size: 50}}]}";
+            "container: {type: MESOS, volumes: [{containerPath: data, mode: RW, persistent: {size: 50}}]}";
 
     /** At any one moment, the file a has as many lines as z, or one more. Each start notes what it has found. */
     private static final String WRITER = """
-        cmd: cd data; touch a z; echo $(($(wc -l <a) > 0)) $((($(wc -l <a) - $(wc -l <z) + 2) / 2)) >../found; cp a z;
+        cmd: echo $$ >pid; cd data; touch a z; echo $(($(wc -l <a) > 0)) $((($(wc -l <a) - $(wc -l <z) + 2) / 2)) >$MESOS_SANDBOX/found; cp a z;
           head -c 9000000 /dev/urandom >m; while :; do echo >>a; echo >>m; echo >>z; sleep 0.01; done
-        health: {command: 'n=$(wc -l <data/a); while [ $n = $(wc -l <data/a) ]; do sleep 0.1; done', interval: 5, timeout: 4, failures: 1}
+        health: {command: 'n=$(wc -l <data/a); while [ $n = $(wc -l <data/a) ]; do sleep 0.1; done', interval: 5, timeout: 4, failures: 3}
         """;
 
     @TempDir
@@ -141,6 +142,7 @@ class VolumeBackupsSystemTest {
             cli(schedule("s3://backups/prod") + " --s3-endpoint " + minio.endpoint() + " --s3-credentials-file "
                     + Files.writeString(folder.resolve("s3"), Minio.CREDENTIALS));
             cli("backup fetch --output " + folder.resolve("first.backup"));
+            theTaskGoesOnWhenItsAgentDiesInAPause();
             cli("app exec /db -- touch data/later");
             cli("backup run");
             assertThat(slipway.running("db").get(0).path("id")).isEqualTo(task);
@@ -157,6 +159,18 @@ class VolumeBackupsSystemTest {
                     .as("a copy of the cluster writes nothing")
                     .isEqualTo(before);
         }
+    }
+
+    private void theTaskGoesOnWhenItsAgentDiesInAPause() {
+        String pid = cli("app exec /db -- cat pid").strip();
+        Supplier<Boolean> stopped =
+                () -> Commands.run("ps", "-o", "stat=", "-p", pid).contains("T");
+        slipway.send("POST", "/system/v1/backups", "{}");
+        Slipway.await("the pause", SOON, () -> stopped.get() ? true : null);
+        slipway.kill();
+        Slipway.await("the end of the pause", SOON, () -> stopped.get() ? null : true);
+        slipway.start();
+        awaitIn("/db", "cat pid", pid);
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class VolumeBackups {
 
     private static final Duration CHECK_PERIOD = Duration.ofMillis(500);
     private static final Duration RETRY = Duration.ofMinutes(5);
+    private static final Duration RETRY_MAX = Duration.ofHours(4);
     private static final int RUNNING_MAX = 32;
     private static final int RUNNING_ON_NODE_MAX = 2;
     private static final int SECRET_BYTES = 32;
@@ -56,10 +57,13 @@ public final class VolumeBackups {
 
     // On the loop only. The keys are origins.
     private final Map<String, Running> running = new HashMap<>();
-    private final Map<String, Long> failedNanos = new HashMap<>();
+    private final Map<String, Delay> delays = new HashMap<>();
     private boolean planning;
 
     private record Running(DataVolume volume, BackupCalls.Location location, CompletableFuture<?> result) {}
+
+    /** The wait after a failure. It doubles, because each attempt may pause tasks. */
+    private record Delay(long fromNanos, long nanos) {}
 
     /** The good backups of a volume, newest first, and where they are. */
     public record Stored(BackupCalls.Repository repository, List<BackupCalls.Snapshot> snapshots) {}
@@ -246,17 +250,19 @@ public final class VolumeBackups {
     }
 
     private boolean isDue(History volume) {
-        Long failed = failedNanos.get(volume.origin());
+        Delay delay = delays.get(volume.origin());
         return !running.containsKey(volume.origin())
                 && (volume.isPending()
                         || (volume.owed().isPresent()
-                                && (failed == null || context.clock().nanoTime() - failed >= RETRY.toNanos())));
+                                && (delay == null || context.clock().nanoTime() - delay.fromNanos() >= delay.nanos())));
     }
 
     private CompletableFuture<?> plan(List<DataVolume> volumes) {
         ClusterBackups backups = scheduled();
         if (core.beginsRound(backups)) {
-            failedNanos.clear();
+            delays.keySet()
+                    .removeIf(origin ->
+                            core.history(origin).flatMap(History::owed).isEmpty());
             var unused = checkNodes(backups.location()).thenCompose(any -> findLost(volumes));
         }
         return shell.submitNow((it, now) -> write(it.plan(backups, volumes, now)))
@@ -338,7 +344,11 @@ public final class VolumeBackups {
     }
 
     private void failed(DataVolume volume, long round, String message) {
-        failedNanos.put(volume.origin(), context.clock().nanoTime());
+        delays.compute(
+                volume.origin(),
+                (origin, last) -> new Delay(
+                        context.clock().nanoTime(),
+                        last == null ? RETRY.toNanos() : Math.min(2 * last.nanos(), RETRY_MAX.toNanos())));
         var unused = shell.submitNow((it, now) ->
                 write(it.history(volume.origin()).filter(one -> one.owed().isPresent()).stream()
                         .<VolumeBackupRecord>map(one -> one.failed(round, message))
