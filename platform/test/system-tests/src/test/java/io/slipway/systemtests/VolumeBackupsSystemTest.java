@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Retry;
 import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Minio;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTest(defaultPorts = true)
 @Needs(Need.RESTIC)
 class VolumeBackupsSystemTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(4);
     private static final String VOLUME =
             "container: {type: MESOS, volumes: [{containerPath: data, mode: RW, persistent: {size: 50}}]}";
 
@@ -65,10 +67,10 @@ class VolumeBackupsSystemTest {
     }
 
     private void awaitOutput(String expected, String... command) {
-        Slipway.await(
-                expected + " from " + List.of(command),
-                SOON,
-                () -> slipway.cli(command).out().contains(expected) ? true : null);
+        Slipway.Outcome last = Retry.doubling(Duration.ofMillis(200), Duration.ofSeconds(5))
+                .within(Clock.system(), SOON)
+                .poll(() -> slipway.cli(command), done -> done.out().contains(expected));
+        assertThat(last.out()).as(last.err()).contains(expected);
     }
 
     private void awaitIn(String app, String script, String expected) {

@@ -9,12 +9,16 @@ import io.slipway.client.Backups;
 import io.slipway.client.Backups.DataVolume;
 import io.slipway.client.Backups.Snapshot;
 import io.slipway.client.ClientException;
+import io.slipway.client.Node;
 import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.time.Retry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,7 +76,7 @@ final class BackupRestoreCommand extends BackupVerb {
     void execute() {
         List<String> failures = new ArrayList<>();
         List<Step> steps = new ArrayList<>();
-        for (DataVolume target : targets()) {
+        for (DataVolume target : targets(failures)) {
             attempt(target, failures, () -> steps.add(plan(target)));
         }
         if (!steps.isEmpty()) {
@@ -88,10 +92,10 @@ final class BackupRestoreCommand extends BackupVerb {
         if (json()) {
             terminal().json(Json.array(done));
         } else if (steps.isEmpty() && failures.isEmpty()) {
-            terminal().line("No volume is lost. A volume counts as lost once its node is removed.");
+            terminal().line("No volume is lost.");
         }
         if (!failures.isEmpty()) {
-            throw new CommandException("these volumes are still lost:" + String.join("", failures));
+            throw new CommandException("these volumes were not restored:" + String.join("", failures));
         }
     }
 
@@ -107,14 +111,16 @@ final class BackupRestoreCommand extends BackupVerb {
         }
     }
 
-    private List<DataVolume> targets() {
+    private List<DataVolume> targets(List<String> failures) {
         if (lost) {
             if (snapshot != null || from != null) {
                 throw CommandException.usage("--lost takes the newest backups; leave out --snapshot and --from.");
             }
-            return client().backups().data(choice.group()).volumes().stream()
-                    .filter(one -> one.state().equals("lost") && choice.allows(one))
-                    .toList();
+            awaitLosses()
+                    .forEach(one -> failures.add("\n  " + one.id() + ": its node " + one.host()
+                            + " is not connected; if it is gone, run 'slipway node remove --force " + one.agentId()
+                            + "'"));
+            return inState("lost").toList();
         }
         DataVolume target = choice.one(client().backups());
         if (target.id().isEmpty()) {
@@ -124,6 +130,33 @@ final class BackupRestoreCommand extends BackupVerb {
         }
 
         return List.of(target);
+    }
+
+    private Stream<DataVolume> inState(String state) {
+        return client().backups().data(choice.group()).volumes().stream()
+                .filter(one -> one.state().equals(state) && choice.allows(one));
+    }
+
+    /** The scheduler learns of a removed node a little later. Returns the volumes whose nodes are only away. */
+    private List<DataVolume> awaitLosses() {
+        if (away().isEmpty()) {
+            return List.of();
+        }
+        terminal().note("Waiting up to a minute for volumes whose nodes are not connected.");
+        return Retry.every(Duration.ofSeconds(1))
+                .attempts(60)
+                .pausing(context().pause()::pause)
+                .poll(this::away, List::isEmpty);
+    }
+
+    private List<DataVolume> away() {
+        List<String> connected = client().nodes().list().stream()
+                .filter(Node::active)
+                .map(Node::id)
+                .toList();
+        return inState("present")
+                .filter(one -> !connected.contains(one.agentId()))
+                .toList();
     }
 
     private Step plan(DataVolume target) {
