@@ -23,7 +23,7 @@ class ClientFieldsTest {
     @CsvSource({
         "Accounts, auth users tokens sso audit",
         "Alerts, alerts",
-        "Backups, backups",
+        "Backups, backups volume-backups",
         "Capacity, capacity",
         "History, history",
         "JoinToken JoinTokens, join-tokens revoked-agents",

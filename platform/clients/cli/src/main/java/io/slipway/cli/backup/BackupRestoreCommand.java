@@ -124,9 +124,9 @@ final class BackupRestoreCommand extends BackupVerb {
         }
         DataVolume target = choice.one(client().backups());
         if (target.id().isEmpty()) {
-            throw new CommandException(
-                    "this volume was removed. Deploy an app with a volume, and run: slipway backup restore VOLUME --from '"
-                            + target.origin() + "'");
+            throw new CommandException("this volume was removed. Deploy an app with a volume, and run:"
+                    + " slipway backup restore VOLUME --from '"
+                    + target.origin() + "'");
         }
 
         return List.of(target);
