@@ -1,4 +1,5 @@
 # Functions that provide restic 0.14 or later. They follow steps.sh.
+# shellcheck shell=sh
 fits() { # PROGRAM
   "$1" version 2>/dev/null | grep -Eq '^restic (0\.(1[4-9]|[2-9][0-9])|[1-9][0-9]*)\.'
 }
