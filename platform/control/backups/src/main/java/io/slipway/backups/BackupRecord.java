@@ -76,7 +76,7 @@ sealed interface BackupRecord {
     record Failure(Instant since, Instant time, String message, boolean retry) {}
 
     /**
-     * The time between two successive backups that the log knows of. Files from within it have a state that a restore
+     * A time from which the log knows of no backup. Files from within it have a state that a restore
      * has undone, which no later backup replaces.
      */
     record Gap(Instant after, Instant before) {

@@ -37,7 +37,8 @@ public final class ClusterIdentity {
         return request.headers().first(HEADER).isPresent() && !isSession(request);
     }
 
-    static boolean isSession(HttpRequest request) {
+    /** Whether a request belongs to the session of an agent. */
+    public static boolean isSession(HttpRequest request) {
         return request.path().equals("/mesos/api/v1/agent");
     }
 

@@ -4,6 +4,8 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.membership.epoch.EpochFiles;
+import io.slipway.membership.epoch.KnownEpochs;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,12 +24,14 @@ public final class KnownCluster {
     private static final int ACCEPTED = 202;
 
     private final Path file;
+    private final KnownEpochs epochs;
     private volatile String id = "";
     private boolean saved;
 
     /** Reads the file. If it is missing or damaged, the agent accepts the next masters that register it. */
     public KnownCluster(Path file) {
         this.file = file;
+        this.epochs = new KnownEpochs(new EpochFiles.Folder(file.resolveSibling("")));
         try {
             if (Files.exists(file)) {
                 String text = Files.readString(file).strip();
@@ -39,7 +43,7 @@ public final class KnownCluster {
         }
     }
 
-    /** A transport on which masters of another cluster answer 503. */
+    /** A transport on which masters of another cluster, or of an earlier epoch, answer 503. */
     public HttpTransport only(HttpTransport master) {
         return new HttpTransport() {
             @Override
@@ -56,11 +60,14 @@ public final class KnownCluster {
     }
 
     private HttpRequest named(HttpRequest request) {
-        Headers others = request.headers().without(ClusterIdentity.HEADER::equalsIgnoreCase);
+        Headers others = epochs.addTo(request.headers()).without(ClusterIdentity.HEADER::equalsIgnoreCase);
         return request.withHeaders(id.isEmpty() ? others : others.with(ClusterIdentity.HEADER, id));
     }
 
     private synchronized HttpResponse.Full learn(HttpResponse.Full answer) {
+        if (answer.status() == ACCEPTED) {
+            epochs.learn(answer.headers());
+        }
         String told = answer.headers().first(ClusterIdentity.HEADER).orElse("");
         if (!saved && answer.status() == ACCEPTED && ID.matcher(told).matches()) {
             id = told;

@@ -88,6 +88,13 @@ final class RestoreCommand implements Callable<Integer> {
                     "Treat the job times since the backup as missed, although they may have run. Default: skip them.")
     private boolean runMissedJobs;
 
+    @Option(
+            names = "--after-epoch",
+            paramLabel = "N",
+            description = "Begin an epoch above this one. Default: above those of the backup, "
+                    + "its location and the agents.")
+    private int afterEpoch;
+
     @ArgGroup(multiplicity = "1")
     private Target target = new Target();
 
@@ -144,7 +151,9 @@ final class RestoreCommand implements Callable<Integer> {
             long index = RaftLog.restore(file, backup.state(), alone.log(home.resolve("log")));
             WholeFile.replace(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
             Duration patience = config.isEmpty() ? OWN_AGENTS : agents.isEmpty() ? ANY_AGENTS : NAMED_AGENTS;
-            new PendingRestore(Clock.system().now(), agents, patience.toSeconds(), runMissedJobs).save(home);
+            new PendingRestore(Clock.system().now(), agents, patience.toSeconds(), runMissedJobs, Optional.of((long)
+                            afterEpoch))
+                    .save(home);
             success = true;
             out.println("Restored everything up to entry " + index + " into " + folder
                     + ownership.user().map(user -> ", which belongs to " + user).orElse("") + ".");
@@ -156,6 +165,8 @@ final class RestoreCommand implements Callable<Integer> {
                         + " start it: chown -R USER: " + folder);
             }
             if (members.isReplicated()) {
+                out.println("Once it has agents, it fences the earlier masters of the cluster '" + members.cluster()
+                        + "'. A rehearsal needs another cluster-id.");
                 out.println("Start master '" + members.self() + "' alone, then add the others, each with an empty home"
                         + " with --join: slipway master add ID@HOST:PORT");
             }

@@ -53,7 +53,6 @@ import io.slipway.membership.LogMembership;
 import io.slipway.membership.MastersApi;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Logging;
-import io.slipway.node.settings.MembershipSettings;
 import io.slipway.output.DiagnosticsApi;
 import io.slipway.output.LogsApi;
 import io.slipway.output.MasterLog;
@@ -121,7 +120,10 @@ public final class Components {
                     DataBackupsApi.COMPONENT,
                     context -> new DataBackupsApi(context.shared().volumeBackups())),
             Wiring.running(BackupsApi.COMPONENT, Components::backups),
-            Wiring.serving(MastersApi.COMPONENT, Components::masters),
+            Wiring.running(
+                    MastersApi.COMPONENT,
+                    context -> Started.serving(masters(context))
+                            .withHealth(context.shared().epochs()::health)),
             Wiring.serving(
                     PolicyApi.COMPONENT,
                     context -> PolicyApi.routes(
@@ -205,20 +207,16 @@ public final class Components {
 
     private static Started backups(Wiring.Context context) {
         Foundation base = context.base();
-        MembershipSettings members = base.config().membership();
-        // Clusters of one process all have the same name.
-        String name = members.equals(MembershipSettings.single())
-                ? base.home().resolve("").toString()
-                : members.cluster();
-        return new BackupWiring(context.shared().volumeBackups())
-                .start(
-                        onSharedLoop(base),
-                        base.log(),
-                        new ScheduledBackups.Cluster(
-                                name,
-                                base.config().master().hostname(),
-                                base.raft()::backup,
-                                base.leadership()::recordBackup));
+        String name = base.clusterName();
+        return new BackupWiring(context.shared().volumeBackups()).start(
+                onSharedLoop(base),
+                base.log(),
+                new ScheduledBackups.Cluster(
+                        name,
+                        base.config().master().hostname(),
+                        base.raft()::backup,
+                        base.leadership()::recordBackup,
+                        Optional.of(context.shared().epochs())));
     }
 
     private static HttpHandler format(Wiring.Context context) {

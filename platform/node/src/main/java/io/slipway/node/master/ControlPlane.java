@@ -1,5 +1,6 @@
 package io.slipway.node.master;
 
+import io.slipway.node.process.NodeException;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.admission.Admission;
@@ -124,7 +125,7 @@ public final class ControlPlane {
                 () -> scheduling.isDone() && scheduling.join().isLeading(),
                 onFailure);
         HttpTransport leader = asNode(config, new LoopbackTransport(when(forwarding)));
-        shared = SharedComponents.start(base, leader);
+        shared = SharedComponents.start(base, leader, EpochWiring.start(base, restored, onFailure));
         scheduling.complete(shared.scheduler().api());
         RunningComponents running = new RunningComponents();
         WatchedWrites writes = new WatchedWrites();
@@ -155,10 +156,11 @@ public final class ControlPlane {
     /**
      * Returns when this master has joined the others; if it is the only one, when it has become the leader.
      *
-     * @param onFailure called once, when the log fails, so that the process must end
+     * @param onFailure called once, when the log fails or the master is fenced, so that the process must end
      */
     public static ControlPlane start(ProcessContext process, Config config, Home home, Consumer<String> onFailure) {
-        ControlPlane controlPlane = new ControlPlane(process, config, home, onFailure);
+        EpochWiring.fence(home).ifPresent(fence -> { throw new NodeException(fence.successor().explanation()); });
+ControlPlane controlPlane = new ControlPlane(process, config, home, onFailure);
         controlPlane.base.startLog();
         return controlPlane;
     }
@@ -208,8 +210,8 @@ public final class ControlPlane {
 
     /** Agents get nothing from an empty or outdated state. */
     private HttpHandler ofThisCluster(HttpHandler door) {
-        return ClusterIdentity.inFrontOf(
-                restoration.map(one -> one.inFrontOf(door)).orElse(door), auth()::cluster);
+        HttpHandler restored = restoration.map(one -> one.inFrontOf(door)).orElse(door);
+return shared.epochs().inFrontOf(ClusterIdentity.inFrontOf(restored, auth()::cluster), ClusterIdentity::isSession);
     }
 
     /** Without TLS, nodes identify themselves by the join token. */

@@ -11,6 +11,7 @@ import io.slipway.membership.MembershipEvents;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.node.settings.MembershipSettings;
 import io.slipway.replication.MeasuredLog;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
@@ -67,6 +68,12 @@ record Foundation(
                 shared,
                 process.openEventLog(home),
                 new RecentTransports(door -> ControlPlane.toMaster(config, door), MASTERS_MAX));
+    }
+
+    /** Differs between a cluster and a trial copy of it. Clusters of one process all have the same id. */
+    String clusterName() {
+        MembershipSettings members = config.membership();
+        return members.equals(MembershipSettings.single()) ? home.resolve("").toString() : members.cluster();
     }
 
     /** The context of a component with an event loop of its own. */

@@ -1,5 +1,7 @@
 package io.slipway.node.master;
 
+import io.slipway.http.tls.Revocation;
+import io.slipway.membership.epoch.Fence;
 import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.JoinApi;
 import io.slipway.admission.MasterCertificate;
@@ -78,7 +80,8 @@ public final class MasterNode implements Node {
         }
         String own = ProcessContext.url(tls.isPresent() ? "https" : "http", listen.hostname(), server.port());
         String url = settings.publicUrl().orElse(own);
-        ControlPlane controlPlane = ControlPlane.start(
+        if (openFenced(home, door)) { return new MasterNode(process, url); }
+ControlPlane controlPlane = ControlPlane.start(
                 process,
                 new ControlPlane.Config(
                         settings.master(server.port()),
@@ -111,7 +114,13 @@ public final class MasterNode implements Node {
         return new MasterNode(process, url);
     }
 
-    private static ControlPlane.Tls tls(
+    /** A fenced master opens neither its log nor any component. It only tells clients where the cluster is now. */
+private static boolean openFenced(Home home, FrontDoor door) {
+Optional<Fence> fence = EpochWiring.fence(home);
+fence.ifPresent(closed -> { LOG.error("{}", closed.successor().explanation()); door.open(closed, Revocation.NONE, path -> true); });
+return fence.isPresent(); }
+
+private static ControlPlane.Tls tls(
             NodeTls certificates, MasterCertificate renewal, MasterSettings settings, ProcessContext process) {
         return new ControlPlane.Tls(
                 new LogTls(certificates.keys(), certificates.trust(MASTERS)),

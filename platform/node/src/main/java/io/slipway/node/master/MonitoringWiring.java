@@ -60,7 +60,7 @@ final class MonitoringWiring {
     }
 
     /** A master of 0.1.0 does not announce its front door, but records it when it leads. */
-    private static Map<String, URI> doors(Foundation base) {
+    static Map<String, URI> doors(Foundation base) {
         Map<String, URI> doors = new HashMap<>(base.raft().doors());
         base.raft().members().stream()
                 .map(status -> status.member().id())

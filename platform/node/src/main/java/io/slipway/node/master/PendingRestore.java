@@ -18,8 +18,10 @@ import java.util.Optional;
  * @param at when the backup was restored
  * @param agents the host names of all agents that run; empty if only the backup tells
  * @param patienceSeconds how long after the last agent has registered the others are given up
+ * @param afterEpoch the highest epoch that the operator knows of
  */
-public record PendingRestore(Instant at, List<String> agents, long patienceSeconds, boolean runMissedJobs) {
+public record PendingRestore(
+        Instant at, List<String> agents, long patienceSeconds, boolean runMissedJobs, Optional<Long> afterEpoch) {
     static final String FILE = "restoring.json";
 
     /** Writes it into the home. */

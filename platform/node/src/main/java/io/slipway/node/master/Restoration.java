@@ -188,7 +188,7 @@ final class Restoration {
         } catch (IOException e) {
             LOG.error("cannot note the end of the restore; the next start will wait for the agents again", e);
         }
-        shared.scheduler().resume();
+        shared.epochs().adopted(); shared.scheduler().resume();
         shared.jobs().resume();
         EventLoop.Timer unused = loop.schedule(SETTLING, () -> over = true);
     }

@@ -21,6 +21,7 @@ import io.slipway.jobs.JobsConfig;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.MissingLeader;
+import io.slipway.membership.epoch.Epochs;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.overview.backups.VolumeBackups;
@@ -48,6 +49,7 @@ import java.util.List;
  * @param network the DNS server and the virtual IPs of this master
  */
 record SharedComponents(
+        Epochs epochs,
         Admission admission,
         Secrets secrets,
         Teams teams,
@@ -65,7 +67,7 @@ record SharedComponents(
         ClusterNames names,
         NodeNetwork network) {
     /** @param leader the components of the leader, as a node of the cluster */
-    static SharedComponents start(Foundation base, HttpTransport leader) {
+    static SharedComponents start(Foundation base, HttpTransport leader, Epochs epochs) {
         ProcessContext process = base.process();
         ControlPlane.Config config = base.config();
         ReplicatedLog log = base.log();
@@ -93,6 +95,7 @@ record SharedComponents(
                         new ClusterNames(
                                 base.shared(), master, scheduler.endpoints(), base.raft(), base.leadership(), leader));
         return new SharedComponents(
+                epochs,
                 admission,
                 secrets,
                 teams,

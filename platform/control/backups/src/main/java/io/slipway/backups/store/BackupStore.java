@@ -20,10 +20,7 @@ public interface BackupStore extends AutoCloseable {
 
     /** The backups of all clusters, newest first. */
     default List<StoredBackup> backups() {
-        return list().entrySet().stream()
-                .flatMap(file -> StoredBackup.parse(file.getKey(), file.getValue()).stream())
-                .sorted(Comparator.comparing(StoredBackup::time).reversed())
-                .toList();
+        return new BackupOrder(list()).newestFirst();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.slipway.backups.store;
 
+import java.util.stream.Collectors;
 import io.slipway.backups.file.BackupException;
 import io.slipway.runtime.files.WholeFile;
 import java.time.Instant;
@@ -36,22 +37,16 @@ public record Retention(int newest, int days) {
         List<String> expired = new ArrayList<>();
         Set<Instant> daysSeen = new HashSet<>(Set.of(verified.time().truncatedTo(ChronoUnit.DAYS)));
         int seen = 1;
-        for (String name : new TreeSet<>(names).descendingSet()) {
-            boolean unfinished = name.endsWith(WholeFile.UNFINISHED);
-            Optional<StoredBackup> own = StoredBackup.parse(
-                            unfinished ? name.substring(0, name.lastIndexOf('.')) : name, 0)
-                    .filter(backup -> backup.series().equals(verified.series())
-                            && backup.time().isBefore(verified.time()));
-            if (own.isPresent() && unfinished) {
-                expired.add(name);
-            } else if (own.isPresent()) {
-                boolean lastOfDay =
-                        daysSeen.add(own.get().time().truncatedTo(ChronoUnit.DAYS)) && daysSeen.size() <= days;
-                if (++seen > newest && !lastOfDay) {
-                    expired.add(name);
-                }
-            }
-        }
-        return expired;
-    }
+List<StoredBackup> earlier = new BackupOrder(names.stream().collect(Collectors.toMap(name -> name, name -> 0L)))
+  .newestFirst(verified.series()).stream().dropWhile(backup -> !backup.name().equals(verified.name())).skip(1).toList();
+for (StoredBackup backup : earlier) {
+ boolean lastOfDay = daysSeen.add(backup.time().truncatedTo(ChronoUnit.DAYS)) && daysSeen.size() <= days;
+ if (++seen > newest && !lastOfDay) { expired.add(backup.name()); }
+}
+names.stream().filter(name -> isAbandoned(name, verified)).forEach(expired::add);
+return expired; }
+
+private static boolean isAbandoned(String name, StoredBackup verified) {
+return name.endsWith(WholeFile.UNFINISHED) && StoredBackup.parse(name.substring(0, name.lastIndexOf('.')), 0)
+ .filter(backup -> backup.series().equals(verified.series()) && backup.time().isBefore(verified.time())).isPresent(); }
 }
