@@ -49,7 +49,7 @@ class InstallRestoreTest {
         List<String> tasks = tasks(door);
         refuses("the cluster is alive", installer.run("restore", backup, "--key-file", key));
 
-        old.root("systemctl stop slipway-master && rm -rf " + HOME + "/*");
+        old.root("systemctl disable --now slipway-master && mv " + HOME + "/log /root && rm -rf " + HOME + "/*");
         refuses("slipway install restore FILE", installer.run("deploy"));
         old.powerOff();
 
@@ -70,6 +70,20 @@ class InstallRestoreTest {
         assertThat(next.get("/system/v1/masters")).contains(masters.split(","));
         SteadyApp.othersComeAndGo(next, List.of(agent));
         assertThat(tasks(next)).hasSize(1).isEqualTo(tasks);
+        isFencedWhenItReturns(old, next);
+    }
+
+    private void isFencedWhenItReturns(TestHost old, UserDoor restored) {
+        old.powerOn();
+        old.root("mv /root/log " + HOME + " && systemctl start --no-block slipway-master");
+        Commands.await(
+                "the old master to be fenced",
+                Duration.ofMinutes(3),
+                () -> old.root("cat " + HOME + "/log/fenced 2>/dev/null || true")
+                                        .contains(site.host("m2").address())
+                                && restored.get("/slipway/v1/problems").contains("former-master:" + old.address())
+                        ? true
+                        : null);
     }
 
     private String backUp(TestHost master) throws IOException {

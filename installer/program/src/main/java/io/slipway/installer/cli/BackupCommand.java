@@ -6,6 +6,8 @@ import io.slipway.cli.command.BackupReport;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.Backups;
 import io.slipway.client.ClientException;
+import io.slipway.client.json.Json;
+import io.slipway.installer.rollout.BackupFolder;
 import io.slipway.installer.state.BackedUpFiles;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -34,6 +36,15 @@ final class BackupCommand extends HostsCommand {
         super(context);
     }
 
+    private void warn(BackupFolder folder, String before, Json status) {
+        String location = status.at("schedule", "to").text("");
+        if (!before.isEmpty() && !before.equals(location)) {
+            terminal().note("note: " + before + " gets no more backups; its files stay");
+        }
+        folder.warning(location, status.at("last", "name").text(""))
+                .ifPresent(why -> terminal().note("warning: " + why));
+    }
+
     @Override
     void run() {
         try (Session session = session()) {
@@ -51,9 +62,13 @@ final class BackupCommand extends HostsCommand {
             if (options.addsVolumes() || BackupReport.covered(backups).isPresent()) {
                 session.provideRestic();
             }
+            BackupFolder folder = new BackupFolder(session.running());
+            folder.create(given("--to", ""));
+            String before = backups.status().at("schedule", "to").text("");
             options.apply(backups, terminal()).ifPresent(files::useKey);
             files.send(backups);
             new BackupReport(terminal(), json()).run(backups);
+            warn(folder, before, backups.status());
         } catch (ClientException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }

@@ -19,9 +19,13 @@ import io.slipway.runtime.id.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A command that connects to the hosts. */
 abstract class HostsCommand extends PhaseCommand {
@@ -30,6 +34,21 @@ abstract class HostsCommand extends PhaseCommand {
 
     @Option(names = "--ask-sudo-password", description = "Ask for the sudo password of the hosts. It is not stored.")
     private boolean askSudoPassword;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    /** How a command treats the installers of other folders. */
+    enum Access {
+        /** It locks them out, and refuses a stale folder. */
+        CHANGES,
+        /** It only refuses a stale folder, because its result would be wrong. */
+        PLANS,
+        /** It warns of a stale folder. */
+        LOOKS,
+        /** It locks them out, and expects a stale folder. */
+        RECOVERS
+    }
 
     HostsCommand(InstallerContext context) {
         super(context);
@@ -45,13 +64,49 @@ abstract class HostsCommand extends PhaseCommand {
         return askSudoPassword;
     }
 
-    /** Locks the cluster for other installers until the session is closed. */
+    /** The value of an option of this command, also of a mixin. */
+    final <T> T given(String option, T otherwise) {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionValue(option, otherwise);
+    }
+
+    Access access() {
+        return given("--dry-run", false) ? Access.PLANS : Access.CHANGES;
+    }
+
+    /** Locks the folder until the session is closed, and the cluster as {@link #access} says. */
     final Session session() {
         return session(clusterFile());
     }
 
     /** The same with another content of {@code cluster.yaml}. */
     final Session session(ClusterFile file) {
+        Session session = open(file);
+        try {
+            enter(session, access());
+            return session;
+        } catch (RuntimeException e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    private static void enter(Session session, Access access) {
+        if (access == Access.CHANGES || access == Access.RECOVERS) {
+            session.shared().lock();
+        }
+        if (access == Access.LOOKS) {
+            session.shared().staleness().ifPresent(why -> session.note("warning: " + why));
+        } else if (access != Access.RECOVERS) {
+            session.shared().staleness().ifPresent(why -> {
+                throw new CommandException(why + " Nothing was changed.");
+            });
+        }
+        if (access == Access.CHANGES) {
+            session.beginChanges();
+        }
+    }
+
+    private Session open(ClusterFile file) {
         Inventory inventory = file.inventory(terminal(), context().home());
         StateFolder state = file.state(inventory, context().clock()).locked();
         try {

@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
             ReplaceMasterCommand.class,
             PatchCommand.class,
             RestoreCommand.class,
+            TakeOverCommand.class,
             UpgradeCommand.class,
             RollbackCommand.class,
             FinalizeCommand.class,

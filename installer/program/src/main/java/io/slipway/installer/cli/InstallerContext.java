@@ -4,6 +4,8 @@ import io.slipway.cli.terminal.Terminal;
 import io.slipway.installer.report.ProgressListener;
 import io.slipway.installer.ssh.Prompts;
 import io.slipway.runtime.time.Clock;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +66,16 @@ public record InstallerContext(
                 Clock.system(),
                 Terminal::askSecret,
                 Terminal::ask);
+    }
+
+    /** Who runs the installer, for the messages of colleagues. */
+    String user() {
+        String name = System.getProperty("user.name");
+        try {
+            return name + "@" + InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return name;
+        }
     }
 
     /** The home folder of the user. */

@@ -11,6 +11,7 @@ import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.Rollout;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** Shows what would be changed. */
@@ -27,6 +28,11 @@ import picocli.CommandLine.Command;
 final class PlanCommand extends HostsCommand {
     PlanCommand(InstallerContext context) {
         super(context);
+    }
+
+    @Override
+    Access access() {
+        return Access.PLANS;
     }
 
     @Override
@@ -51,7 +57,10 @@ final class PlanCommand extends HostsCommand {
                 throw CommandException.usage(Rollout.text(refusals));
             }
             if (!rollout.failures().isEmpty()) {
-                throw new CommandException(Format.count(rollout.failures().size(), "host") + " could not be checked");
+                throw new CommandException(Format.count(rollout.failures().size(), "host") + " could not be checked: "
+                        + rollout.failures().keySet().stream()
+                                .map(HostSpec::address)
+                                .collect(Collectors.joining(", ")));
             }
         }
     }

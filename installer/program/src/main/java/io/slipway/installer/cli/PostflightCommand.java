@@ -22,6 +22,11 @@ final class PostflightCommand extends HostsCommand {
     }
 
     @Override
+    Access access() {
+        return Access.LOOKS;
+    }
+
+    @Override
     void run() {
         try (Session session = session()) {
             postflight(session);

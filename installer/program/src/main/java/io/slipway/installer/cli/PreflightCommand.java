@@ -21,6 +21,11 @@ final class PreflightCommand extends HostsCommand {
     }
 
     @Override
+    Access access() {
+        return Access.LOOKS;
+    }
+
+    @Override
     void run() {
         try (Session session = session()) {
             preflight(session);

@@ -59,7 +59,9 @@ final class Releases {
 
     /** Makes the release of a restore the current one. */
     void restoring(ReleaseArchive release) {
-        state.write(CURRENT, text(release));
+        if (!file(CURRENT).equals(Optional.of(release.file()))) {
+            state.write(CURRENT, text(release));
+        }
         if (file(PREVIOUS).filter(file -> !Files.isReadable(file)).isPresent()) {
             state.write(PREVIOUS, "");
         }

@@ -3,6 +3,7 @@ package io.slipway.installer.cli;
 import io.slipway.cli.command.BackupReport;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.Finalization;
+import io.slipway.client.Backups;
 import io.slipway.client.ClientException;
 import io.slipway.installer.credentials.Credentials;
 import io.slipway.installer.credentials.CredentialsException;
@@ -17,7 +18,9 @@ import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.Archives;
+import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.installer.rollout.BackupFolder;
 import io.slipway.installer.rollout.LostState;
 import io.slipway.installer.rollout.MasterGrowth;
 import io.slipway.installer.rollout.MasterHistory;
@@ -31,6 +34,7 @@ import io.slipway.installer.state.BackedUpFiles;
 import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.steps.ResticStep;
+import io.slipway.installer.team.SharedState;
 import io.slipway.runtime.id.Ids;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,6 +59,7 @@ final class Session implements AutoCloseable {
     private final StateFolder state;
     private final Fleet fleet;
     private final TunnelledCluster cluster;
+    private final SharedState shared;
     private @Nullable Boolean secured;
     private @Nullable Credentials credentials;
 
@@ -64,6 +69,7 @@ final class Session implements AutoCloseable {
         this.inventory = inventory;
         this.state = state;
         this.fleet = fleet;
+        this.shared = new SharedState(fleet, inventory.masters(), state, context.user(), context.terminal()::note);
         this.cluster = new TunnelledCluster(fleet, inventory.ports().frontDoor(), this::credentials, context.clock());
     }
 
@@ -96,6 +102,42 @@ final class Session implements AutoCloseable {
         return cluster;
     }
 
+    SharedState shared() {
+        return shared;
+    }
+
+    /** From now on this run may change the cluster, so other copies of the state are stale. */
+    void beginChanges() {
+        shared.begin(context.clock().now(), Ids.secure());
+    }
+
+    /** The cluster's release for a folder that may lack its archive, as one from a backup does. Never another version. */
+    ReleaseArchive recoveredRelease() {
+        if (!releases().isLost()) {
+            return releases().expected();
+        }
+        String known = releases().currentName();
+        ReleaseArchive offered = offered();
+        ReleaseArchive found = Optional.of(offered)
+                .filter(one -> hasVersion(one, known))
+                .or(() -> own().filter(one -> hasVersion(one, known)))
+                .orElseThrow(
+                        () -> new CommandException(
+                                "the cluster ran release " + known + ", but only "
+                                        + offered.id().id()
+                                        + " is at hand. No host was changed. Set 'archive' in cluster.yaml to an archive of that version."));
+        if (!known.equals(found.id().id())) {
+            note("note: the archive of release " + known + " is lost; all hosts get "
+                    + found.id().id());
+        }
+        return found;
+    }
+
+    private static boolean hasVersion(ReleaseArchive archive, String release) {
+        return !release.matches("\\d.*")
+                || (release + "-").startsWith(Compatibility.of(archive).version() + "-");
+    }
+
     /** The current and the previous release. */
     Releases releases() {
         return new Releases(state, archives()::of, this::offered);
@@ -112,12 +154,14 @@ final class Session implements AutoCloseable {
         if (inventory.archive().isPresent()) {
             return archive(file.file(inventory.archive().get(), context.home()));
         }
-        String distribution = System.getProperty(DISTRIBUTION_PROPERTY);
-        if (distribution == null) {
-            throw new CommandException(
-                    "there is nothing to install: set 'archive' to an archive from './slipway dist'");
-        }
-        return archives().pack(Path.of(distribution));
+        return own().orElseThrow(() ->
+                new CommandException("there is nothing to install: set 'archive' to an archive from './slipway dist'"));
+    }
+
+    private Optional<ReleaseArchive> own() {
+        return Optional.ofNullable(System.getProperty(DISTRIBUTION_PROPERTY))
+                .map(Path::of)
+                .map(archives()::pack);
     }
 
     /** Copies an archive from {@code ./slipway dist}. */
@@ -365,10 +409,12 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** Sends the installer's files to the masters. A failure matters only if backups are in use. */
+    /** Gives the masters the installer's files and their folder. A failure matters only if backups are in use. */
     void updateBackups() {
         try {
-            backedUpFiles().send(cluster.answering(inventory.masters()).backups());
+            Backups backups = cluster.answering(inventory.masters()).backups();
+            backedUpFiles().send(backups);
+            backups.status().at("schedule", "to").text().ifPresent(new BackupFolder(running())::create);
         } catch (HostException | ClientException | CredentialsException | RolloutException | StateException e) {
             if (backedUpFiles().key().isPresent()) {
                 note("warning: backups lack the latest files of the installer: " + e.getMessage()
@@ -380,7 +426,9 @@ final class Session implements AutoCloseable {
     @Override
     public void close() {
         try (state;
-                fleet) {
+                fleet;
+                shared) {
+            shared.publish(() -> backedUpFiles().sealed());
             // Commands that only look, such as a plan for an edited cluster.yaml, send nothing.
             if (state.wasWritten() && backedUpFiles().haveChanged()) {
                 updateBackups();

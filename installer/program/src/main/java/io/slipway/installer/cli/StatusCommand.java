@@ -49,6 +49,11 @@ final class StatusCommand extends HostsCommand {
     }
 
     @Override
+    Access access() {
+        return Access.LOOKS;
+    }
+
+    @Override
     void run() {
         try (Session session = session()) {
             Map<HostSpec, Outcome<Line>> outcomes = session.fleet()

@@ -30,6 +30,9 @@ public final class MasterRestore {
     /** The installer's file with the token of an unfinished restore: its time, and the digest of its backup. */
     public static final String PENDING = "restore";
 
+    /** The first format level of releases that fence old masters. */
+    private static final int FENCING_LEVEL = 3;
+
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
     /** Longer than the master waits for an agent. */
@@ -42,6 +45,7 @@ public final class MasterRestore {
     private final List<HostSpec> others;
     private final List<HostSpec> former;
     private final Map<HostSpec, RestoreSteps.Remains> remains;
+    private final LostAgents lostAgents;
     private final String digest;
 
     /**
@@ -50,14 +54,23 @@ public final class MasterRestore {
      * @param backup a plain one
      * @param masters those of the last deployment
      * @param allAgents whether the inventory is known to have the agents that joined after the backup
+     * @param replacedAgents those that the operator has taken out of the inventory
+     * @param epoch the highest in the backup location
      */
-    public record Order(byte[] backup, Set<String> masters, boolean allAgents, boolean runMissedJobs) {}
+    public record Order(
+            byte[] backup,
+            Set<String> masters,
+            boolean allAgents,
+            boolean runMissedJobs,
+            List<HostSpec> replacedAgents,
+            long epoch) {}
 
     /** Looks at the old and the new masters' hosts. */
     public MasterRestore(MasterReplacement.Setting cluster, Rollout rollout, Order order) {
         this.cluster = cluster;
         this.rollout = rollout;
         this.order = order;
+        this.lostAgents = new LostAgents(cluster, order.replacedAgents());
         this.digest = Sha256.of(order.backup()).substring(0, 12);
         List<HostSpec> masters = cluster.inventory().masters();
         this.first = masters.get(0);
@@ -116,6 +129,7 @@ public final class MasterRestore {
         for (HostSpec master : cluster.inventory().masters()) {
             remains.computeIfAbsent(master, host -> on(host, RestoreSteps::survey)); // tells why it cannot be reached
         }
+        lostAgents.check();
         if (continues()) {
             return;
         }
@@ -169,6 +183,7 @@ public final class MasterRestore {
      * @return what the operator should know, in sentences
      */
     public List<String> run(Runnable begins) {
+        lostAgents.remember();
         List<Node> nodes = rollout.nodes(cluster.inventory().hosts());
         StepRunner work = rollout.work();
         work.throwIfMasterFailed("nothing was changed");
@@ -200,6 +215,10 @@ public final class MasterRestore {
         }
         work.throwIfMasterFailed("no agent was restarted");
         awaitLeader(leader);
+        notes.addAll(lostAgents.markGone(first));
+        if (!unreached().isEmpty()) {
+            notes.add(fateOfUnreached());
+        }
         cluster.progress().accept("masters: " + leader.address() + " has the backup, and waits for the agents");
         new AgentRestarts(rollout.setting(), work, rollout::plan).runTogether(rollout.plan(nodes));
         if (!adopts) {
@@ -220,8 +239,12 @@ public final class MasterRestore {
 
     private List<String> options(List<String> agents) {
         List<String> options = new ArrayList<>();
-        if (order.allAgents() && !agents.isEmpty()) {
+        if ((order.allAgents() || lostAgents.areAll()) && !agents.isEmpty()) {
             options.add("--agents=" + String.join(",", agents));
+        }
+        long epoch = Math.max(order.epoch(), lostAgents.epoch());
+        if (epoch > 0 && Compatibility.of(rollout.setting().release()).formatLevel() >= FENCING_LEVEL) {
+            options.add("--after-epoch=" + epoch);
         }
         if (order.runMissedJobs()) {
             options.add("--run-missed-jobs");
@@ -244,10 +267,18 @@ public final class MasterRestore {
                 .forEach(host -> notes.add("The old log of " + host.address() + " is kept there in " + Layout.LIB
                         + "/master/before-" + token + "."));
         unreached().forEach(host -> new MasterHistory(cluster.state()).addFormer(host, true));
-        if (!unreached().isEmpty()) {
-            notes.add("Old masters that were not reached must never start again with their disks: " + names(unreached())
-                    + ".");
-        }
+    }
+
+    private String fateOfUnreached() {
+        boolean fences = cluster.cluster()
+                .at(first)
+                .masters()
+                .format()
+                .filter(format -> format.level() >= FENCING_LEVEL)
+                .isPresent();
+        return "Old masters that were not reached "
+                + (fences ? "are fenced if they start again: " : "must never start again with their disks: ")
+                + names(unreached()) + ".";
     }
 
     private void write(Node leader, Map<Node, List<Step>> plan, List<String> options) {

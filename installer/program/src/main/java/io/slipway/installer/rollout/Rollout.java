@@ -24,6 +24,7 @@ import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +163,7 @@ public final class Rollout {
         Secrets secrets = setting.secrets().apply(nodes);
         DesiredState desired = new DesiredState(
                 setting.inventory(),
-                nodes,
+                withAllMasters(nodes),
                 setting.release().id(),
                 secrets,
                 new MasterHistory(setting.state()).joined());
@@ -180,6 +181,16 @@ public final class Rollout {
                     outcome.value().ifPresent(steps -> plan.put(Objects.requireNonNull(bySpec.get(spec)), steps));
                 });
         return plan;
+    }
+
+    /** A master that cannot be reached stays in the settings of the others, with its last known address. */
+    private List<Node> withAllMasters(List<Node> reached) {
+        List<Node> all = new ArrayList<>(reached);
+        setting.inventory().masters().stream()
+                .filter(master -> reached.stream().noneMatch(node -> node.spec().equals(master)))
+                .forEach(master -> all.add(KnownAddresses.node(setting.state(), master)));
+        all.sort(Comparator.comparingInt(node -> setting.inventory().hosts().indexOf(node.spec())));
+        return all;
     }
 
     /** The reasons why hosts failed. */

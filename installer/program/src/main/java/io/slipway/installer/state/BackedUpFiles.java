@@ -3,11 +3,15 @@ package io.slipway.installer.state;
 import io.slipway.backups.file.InstallerFiles;
 import io.slipway.backups.file.SealingKey;
 import io.slipway.client.Backups;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,8 +27,8 @@ import java.util.stream.Stream;
 public record BackedUpFiles(StateFolder state, Path clusterYaml, Map<String, Path> named) {
     private static final String KEY = "backup-key.pub";
     private static final String SENT = "backup-sent";
-    private static final Set<String> LEFT_OUT =
-            Set.of("archives", "backups", "logs", "journal.log", "lock", "admin-password", SENT);
+    private static final Set<String> LEFT_OUT = Set.of(
+            "archives", "backups", "logs", "journal.log", "lock", "admin-password", SENT, StateFolder.GENERATIONS);
 
     /** Empty until {@link #useKey} was called for this cluster. */
     public Optional<SealingKey> key() {
@@ -52,6 +56,40 @@ public record BackedUpFiles(StateFolder state, Path clusterYaml, Map<String, Pat
         InstallerFiles files = collect();
         backups.keepInstallerFiles(key.get().id(), files.seal(key.get()));
         state.write(SENT, files.digest());
+    }
+
+    /** The files, encrypted; empty without a key. */
+    public Optional<byte[]> sealed() {
+        return key().map(key -> collect().seal(key));
+    }
+
+    /** Replaces the files by those of another copy. Those that differ are first saved below {@code aside}. */
+    public List<String> replaceBy(InstallerFiles other, Path aside) {
+        Path base = state.path().resolve("../..").normalize();
+        Map<String, byte[]> outdated = new TreeMap<>(collect().files());
+        outdated.entrySet()
+                .removeIf(file -> Arrays.equals(file.getValue(), other.files().get(file.getKey())));
+        new InstallerFiles(outdated).writeMissing(aside);
+        Map<String, byte[]> wanted = new TreeMap<>(other.files());
+        byte[] yaml = wanted.remove(InstallerFiles.CLUSTER_YAML);
+        try {
+            for (String name : outdated.keySet()) {
+                Path file = base.resolve(name);
+                byte[] content = wanted.get(name);
+                if (content != null && Files.exists(file)) {
+                    WholeFile.replace(file, WholeFile.PRIVATE, out -> out.write(content));
+                } else if (file.startsWith(state.path())) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new StateException("cannot replace the installer's files: " + e + ". Run the command again.");
+        }
+        new InstallerFiles(wanted).writeMissing(base);
+        if (yaml != null) {
+            WholeFile.writeText(clusterYaml, new String(yaml, StandardCharsets.UTF_8));
+        }
+        return List.copyOf(outdated.keySet());
     }
 
     private InstallerFiles collect() {

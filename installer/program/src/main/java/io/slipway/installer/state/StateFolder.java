@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * other installer can change the cluster. Thread-safe.
  */
 public final class StateFolder implements AutoCloseable {
+    /** The file that tells whether this copy of the state is stale. It is no part of the state. */
+    public static final String GENERATIONS = "generations";
+
     private static final String CLUSTER_ID = "cluster-id";
 
     private final Path folder;
@@ -119,13 +122,15 @@ public final class StateFolder implements AutoCloseable {
     public void write(String name, String content) {
         try {
             WholeFile.replacePrivate(folder.resolve(name), content);
-            written = true;
+            if (!name.equals(GENERATIONS)) {
+                written = true;
+            }
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    /** Whether this run of the installer has called {@link #write}. */
+    /** Whether this run of the installer has changed the state by {@link #write}. */
     public boolean wasWritten() {
         return written;
     }

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +21,9 @@ public record RestoreSteps(Host host, Duration timeout) {
      * @param hasLog whether a master has state here
      * @param active whether a master runs
      * @param hasAgent whether an agent here was ever registered
+     * @param epoch the highest that its agent has served
      */
-    public record Remains(String cluster, String token, boolean hasLog, boolean active, boolean hasAgent) {}
+    public record Remains(String cluster, String token, boolean hasLog, boolean active, boolean hasAgent, long epoch) {}
 
     /** Changes nothing. */
     public Remains survey() {
@@ -36,7 +38,11 @@ public record RestoreSteps(Host host, Duration timeout) {
                 values.getOrDefault("token", ""),
                 values.containsKey("log"),
                 values.containsKey("active"),
-                values.containsKey("agent"));
+                values.containsKey("agent"),
+                Optional.ofNullable(values.get("epoch"))
+                        .filter(text -> text.matches("\\d{1,9}"))
+                        .map(Long::parseLong)
+                        .orElse(0L));
     }
 
     /** Whether this host can connect to a port of another one. */
@@ -66,6 +72,17 @@ public record RestoreSteps(Host host, Duration timeout) {
         return run("reading the report of the restore", scripts().plain(call("restore_report")))
                 .lines()
                 .toList();
+    }
+
+    /** Creates a folder in which the master can write backups, unless it exists. */
+    public void makeBackupFolder(String path) {
+        run("creating " + path, scripts().changing(call("backup_folder", path)));
+    }
+
+    /** The type of the file system that has a backup; empty if this host lacks the file. */
+    public String fileSystemOf(String backup) {
+        return run("looking for " + backup, scripts().plain(call("file_system", backup)))
+                .strip();
     }
 
     private Scripts scripts() {

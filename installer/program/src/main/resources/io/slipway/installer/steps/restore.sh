@@ -8,6 +8,7 @@ survey() {
   if [ -f "$home/log/format" ] && ! grep -qx new "$home/log/format"; then echo log=yes; fi
   if [ "$(systemctl is-active slipway-master.service 2>/dev/null)" = active ]; then echo active=yes; fi
   if [ -f "$R/var/lib/slipway/agent/agents/0/meta/agent.json" ]; then echo agent=yes; fi
+  echo "epoch=$(cut -d ' ' -f 2 "$R/var/lib/slipway/agent/agents/0/meta/epochs" 2>/dev/null | sort -n | tail -n 1)"
 }
 
 set_aside() { # TOKEN: the master must not start by itself with an empty home
@@ -35,6 +36,14 @@ restore_backup() { # TOKEN RELEASE JAVA_HOME OPTION...
 
 restore_report() {
   [ -e "$home/restoring.json" ] || cat "$home/restore-report.txt"
+}
+
+backup_folder() { # PATH: one that exists may be a mount, and is left as it is
+  [ -d "$R$1" ] || make_folder "$1" slipway 700
+}
+
+file_system() { # FILE: prints nothing if it is missing
+  [ ! -f "$R$1" ] || stat -f -c %T "$R$1"
 }
 
 listens() { # ADDRESS PORT

@@ -3,6 +3,8 @@ package io.slipway.installer.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.inventory.Role;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.testing.FolderMachine;
 import io.slipway.runtime.time.Clock;
@@ -32,6 +34,7 @@ class MasterRestoreTest {
 
     private final ScriptedMaster master =
             new ScriptedMaster().with("a1", "slaves").members("m-m1");
+    private List<HostSpec> replaced = List.of();
     private FolderCluster cluster;
     private ReleaseArchive release;
 
@@ -59,7 +62,8 @@ class MasterRestoreTest {
         MasterRestore restore = new MasterRestore(
                 setting(yaml),
                 cluster.rollout(FolderCluster.inventory(yaml), release),
-                new MasterRestore.Order("backup".getBytes(StandardCharsets.UTF_8), Set.of("m1"), true, false));
+                new MasterRestore.Order(
+                        "backup".getBytes(StandardCharsets.UTF_8), Set.of("m1"), true, false, replaced, 0));
         restore.check(force);
         return restore.run(() -> {});
     }
@@ -137,5 +141,21 @@ class MasterRestoreTest {
         assertThat(cluster.machine("m1").read("/" + HOME + "log/format")).isEqualTo("written since");
         assertThat(master.orders).containsExactly("add m-m2", "add m-m3");
         assertThat(cluster.machine("m2").read("/etc/slipway/master.conf")).contains("join = true");
+    }
+
+    @Test
+    void marksReplacedAgentsAsGoneButNoneThatHasItsState() throws IOException {
+        Files.delete(cluster.machine("m1").known().resolve("active-slipway-master.service"));
+        write("a1", "var/lib/slipway/agent/agents/0/meta/agent.json", "");
+        replaced = List.of(HostSpec.of("a1", Role.AGENT));
+        assertThatThrownBy(() -> restore(ONE.replace("a1", "m3"), false)).hasMessageContaining("a1 is left out");
+        master.with("burnt", "unreachable").with("away", "unreachable");
+        replaced = List.of(HostSpec.of("burnt", Role.AGENT));
+        assertThat(restore(ONE, false)).contains("The former agents on burnt are marked as gone.");
+        assertThat(master.orders).containsExactly("forget burnt");
+        master.volumes = "{\"state\":\"lost\"},{\"state\":\"in-use\"}";
+        assertThat(LostAgents.adviceOnVolumes(setting(ONE)).orElseThrow())
+                .contains("1 volume,")
+                .endsWith("slipway backup restore --lost");
     }
 }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,6 +36,11 @@ public record InstallerFiles(Map<String, byte[]> files) {
                         "the installer's file '" + name + "' is not below the folder of cluster.yaml");
             }
         }
+    }
+
+    /** Decrypts what {@link #seal} has returned. @throws BackupException if it is damaged, or the key is wrong */
+    public static InstallerFiles open(byte[] sealed, BackupKey key) {
+        return new InstallerFiles(Envelope.open(sealed, "of the installer's files", Optional.of(key)));
     }
 
     /** Encrypts them. */
