@@ -65,6 +65,11 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-membership</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-autoscale</artifactId>
             <scope>test</scope>
         </dependency>

@@ -3,7 +3,10 @@ package io.slipway.http;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +22,21 @@ import java.util.stream.Collectors;
  * @param mesosId the id assigned by the master; empty if there is none
  */
 public record HealthPage(String hostname, String ip, String version, String role, String mesosId) {
+    private static final String TIME = "X-Slipway-Time";
+
+    /** A node's response with the time of its wall clock. */
+    public static HttpResponse timed(HttpResponse page, Instant now) {
+        return page.withHeaders(page.headers().with(TIME, Long.toString(now.toEpochMilli())));
+    }
+
+    /** How far the clock of a {@link #timed} response is ahead of {@code now}; empty for a node of 0.2.0 or earlier. */
+    public static Optional<Duration> clockAhead(HttpResponse page, Instant now) {
+        return page.headers()
+                .first(TIME)
+                .filter(text -> text.matches("\\d{1,15}"))
+                .map(text -> Duration.between(now, Instant.ofEpochMilli(Long.parseLong(text))));
+    }
+
     /** The JSON array of units. */
     public static String json(List<UnitHealth> units) {
         return units.stream()

@@ -185,6 +185,10 @@ public final class Admission {
         if (!time.isBefore(token.expires())) {
             return Optional.of("join token " + token.id() + " expired at " + token.expires());
         }
+        if (token.made().isAfter(time)) {
+            return Optional.of("join token " + token.id() + " was created at " + token.made()
+                    + ", which is in the future; check the clocks of the masters, and create another one");
+        }
         if (token.use().isPresent() && !again) {
             JoinToken.Use use = token.use().get();
             return Optional.of("join token " + token.id() + " was used already, by '" + use.name() + "' at " + use.at()

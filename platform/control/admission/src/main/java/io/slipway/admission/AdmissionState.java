@@ -4,6 +4,7 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -93,9 +94,9 @@ final class AdmissionState implements Core<AdmissionRecord> {
         validKeys = Map.copyOf(keys);
     }
 
-    /** The time of the log, which never goes back, even if the clock of a new leader is behind. */
+    /** The time of the log. It does not go back for a new leader whose clock is behind by up to a day. */
     Instant time(Instant now) {
-        return now.isAfter(latest) ? now : latest;
+        return now.isAfter(latest) || latest.isAfter(now.plus(Duration.ofDays(1))) ? now : latest;
     }
 
     @Override

@@ -21,7 +21,9 @@ final class EpochWatch {
     private Optional<Epoch> compared = Optional.empty();
     private long comparedNanos;
 
-    EpochWatch(Epochs epochs) { this.epochs = epochs; }
+    EpochWatch(Epochs epochs) {
+        this.epochs = epochs;
+    }
 
     /** @param inStore runs work on the location, on another thread */
     void check(long nanos, Function<Function<BackupStore, ?>, CompletableFuture<?>> inStore) {
@@ -29,9 +31,14 @@ final class EpochWatch {
         if (own.isPresent() && look.isDone() && (!own.equals(compared) || nanos - comparedNanos >= PERIOD.toNanos())) {
             compared = own.filter(any -> !epochs.isAdopting());
             comparedNanos = nanos;
-            look = inStore.apply(store -> new StoredEpochs(store).exchange(epochs)).whenComplete((done, failure) -> {
-                if (failure != null) { LOG.debug("cannot compare epochs with the backup location; the next backup reports that", failure); }
-            });
+            look = inStore.apply(store -> new StoredEpochs(store).exchange(epochs))
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            LOG.debug(
+                                    "cannot compare epochs with the backup location; the next backup reports that",
+                                    failure);
+                        }
+                    });
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.slipway.backups;
 
-import io.slipway.backups.store.StoredEpochs;
-import io.slipway.membership.epoch.Epochs;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
+import io.slipway.backups.store.StoredEpochs;
 import io.slipway.http.paths.Started;
+import io.slipway.membership.epoch.Epochs;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
@@ -49,7 +49,8 @@ public final class ScheduledBackups {
     private final ComponentContext context;
     private final Cluster cluster;
     private final Function<BackupLocation, BackupStore> stores;
-    private final Executor blocking; private final Optional<EpochWatch> epochWatch;
+    private final Executor blocking;
+    private final Optional<EpochWatch> epochWatch;
     private final BackupsCore core = new BackupsCore();
     private final Shell<BackupsCore, BackupRecord, Void> shell;
 
@@ -68,9 +69,17 @@ public final class ScheduledBackups {
      * @param state takes a plain backup
      * @param onBackup called after each good one
      */
-    public record Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> state, Runnable onBackup, Optional<Epochs> epochs) {
-/** A cluster without epochs, whose backups are ordered by their times. */
-public Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> state, Runnable onBackup) { this(name, master, state, onBackup, Optional.empty()); } }
+    public record Cluster(
+            String name,
+            String master,
+            Supplier<CompletableFuture<byte[]>> state,
+            Runnable onBackup,
+            Optional<Epochs> epochs) {
+        /** A cluster without epochs, whose backups are ordered by their times. */
+        public Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> state, Runnable onBackup) {
+            this(name, master, state, onBackup, Optional.empty());
+        }
+    }
 
     ScheduledBackups(
             ComponentContext context,
@@ -81,7 +90,8 @@ public Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> s
         this.context = context;
         this.cluster = cluster;
         this.stores = stores;
-        this.blocking = blocking; this.epochWatch = cluster.epochs().map(EpochWatch::new);
+        this.blocking = blocking;
+        this.epochWatch = cluster.epochs().map(EpochWatch::new);
         this.shell = new Shell<>(context.loop(), log, "backups", core, effect -> {}, new Role());
         context.metrics().declare(METERS);
         context.metrics()
@@ -251,14 +261,18 @@ public Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> s
     }
 
     private void watchEpoch() {
-BackupState state = core.state();
-if (leading && state.schedule().isPresent() && !state.isPausedFor(cluster.name())) {
-epochWatch.ifPresent(watch -> watch.check(context.clock().nanoTime(), work -> inStore(schedule(state), work))); } }
+        BackupState state = core.state();
+        if (leading && state.schedule().isPresent() && !state.isPausedFor(cluster.name())) {
+            epochWatch.ifPresent(
+                    watch -> watch.check(context.clock().nanoTime(), work -> inStore(schedule(state), work)));
+        }
+    }
 
-private void startIfDue() { watchEpoch();
-if (!requested && cluster.epochs().filter(Epochs::isAdopting).isPresent()) {
-return; // a restore that is given up must not leave the newest backup
-}
+    private void startIfDue() {
+        watchEpoch();
+        if (!requested && cluster.epochs().filter(Epochs::isAdopting).isPresent()) {
+            return; // a restore that is given up must not leave the newest backup
+        }
         BackupState state = core.state();
         Instant now = context.clock().now();
         if (!leading
@@ -271,7 +285,14 @@ return; // a restore that is given up must not leave the newest backup
         requested = false;
         CompletableFuture<BackupRun.Outcome> run = cluster.state()
                 .get()
-                .thenCompose(plain -> inStore(schedule(state), store -> BackupRun.take(store, state, plain, now, cluster.epochs().flatMap(new StoredEpochs(store)::exchange))));
+                .thenCompose(plain -> inStore(
+                        schedule(state),
+                        store -> BackupRun.take(
+                                store,
+                                state,
+                                plain,
+                                now,
+                                cluster.epochs().flatMap(new StoredEpochs(store)::exchange))));
         running = true;
         long number = ++started;
         EventLoop.Timer limit = context.loop()
@@ -318,7 +339,8 @@ return; // a restore that is given up must not leave the newest backup
     private final class Role implements Shell.LeadershipListener<BackupsCore> {
         @Override
         public void leading(BackupsCore state) {
-            leading = true; watchEpoch();
+            leading = true;
+            watchEpoch();
         }
 
         @Override

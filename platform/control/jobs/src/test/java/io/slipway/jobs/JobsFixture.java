@@ -179,4 +179,11 @@ public final class JobsFixture {
     public ReleaseRuns releases() {
         return new ReleaseRuns(jobs);
     }
+
+    /** The wall clock is so far ahead for some seconds. */
+    public void jump(Duration ahead) {
+        loop.setClockAhead(ahead);
+        pass(Duration.ofSeconds(5));
+        loop.setClockAhead(Duration.ZERO);
+    }
 }

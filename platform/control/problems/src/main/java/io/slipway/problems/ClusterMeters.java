@@ -129,7 +129,7 @@ public final class ClusterMeters {
     }
 
     private void registerJobs(Metrics metrics) {
-        metrics.gauges("job.failing", jobs(job -> JobProblems.failure(job).isPresent() ? 1 : 0));
+        metrics.gauges("job.failing", of(ClusterMeters::failingJobs));
         metrics.gauges("job.runs.active", jobs(job -> job.runs().size()));
         metrics.gauges("job.runs.ended", of(all -> all.jobs().stream().flatMap(ClusterMeters::outcomes)));
         metrics.gauges(
@@ -185,6 +185,14 @@ public final class ClusterMeters {
         return of(all -> all.apps().stream()
                 .map(app -> Sample.of(
                         value.applyAsDouble(app), "app", app.spec().id().toString())));
+    }
+
+    private static Stream<Sample> failingJobs(Inspection all) {
+        return all.jobs().stream()
+                .map(job -> Sample.of(
+                        JobProblems.failure(job, all.list().at()).isPresent() ? 1 : 0,
+                        "job_id",
+                        job.job().id()));
     }
 
     private Supplier<List<Sample>> jobs(ToDoubleFunction<JobEntry> value) {

@@ -28,6 +28,7 @@ final class Inspector {
     private final ProblemSources sources;
     private final ProblemTracker tracker;
     private final PinProblems pins = new PinProblems(Pin.all());
+    private final ClockProblems clocks;
     private final Instant started;
     private final Poll<JobsState> jobs;
     private final Poll<Inspection.Nodes> nodes;
@@ -35,6 +36,7 @@ final class Inspector {
     Inspector(ComponentContext context, ProblemSources sources, List<OpenProblems.Open> inherited) {
         this.context = context;
         this.sources = sources;
+        this.clocks = new ClockProblems(context.clock());
         this.tracker = new ProblemTracker(inherited, context.clock().nanoTime());
         this.started = context.clock().now();
         this.jobs = new Poll<>(context.loop(), sources.jobs(), any -> Duration.ZERO);
@@ -48,7 +50,15 @@ final class Inspector {
         long tasks = view.frameworks().stream()
                 .mapToLong(framework -> framework.tasks().size())
                 .sum();
-        return sources.health().apply(view).thenApply(health -> new Inspection.Nodes(health, view.agents(), tasks));
+        Instant asked = clocks.origin();
+        return sources.health()
+                .apply(view)
+                .thenApplyAsync(
+                        health -> {
+                            clocks.compare(health, asked);
+                            return new Inspection.Nodes(health, view.agents(), tasks);
+                        },
+                        context.loop());
     }
 
     /** Completes when the sources that are due have answered or failed. */
@@ -81,8 +91,7 @@ final class Inspector {
 
         Inspection.Nodes allNodes =
                 known(nodes.latest(), NodeProblems.SOURCE, unchecked).orElse(Inspection.Nodes.NONE);
-        allNodes.health().stream()
-                .flatMap(new NodeProblems(tracker::isOpen)::find)
+        clocks.explain(allNodes.health().stream().flatMap(new NodeProblems(tracker::isOpen)::find), tracker::isOpen)
                 .forEach(found::add);
         allNodes.agents().forEach(agent -> NodeProblems.drain(agent).ifPresent(found::add));
         allNodes.health().stream()

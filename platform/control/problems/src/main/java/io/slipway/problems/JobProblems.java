@@ -25,27 +25,26 @@ record JobProblems(Function<Run, String> waitReason, Instant now) {
 
     Stream<Finding> find(JobEntry job) {
         String path = "/" + job.job().id().replace('.', '/');
-        return Stream.concat(failure(job).stream(), waiting(job).stream())
+        return Stream.concat(failure(job, now).stream(), waiting(job).stream())
                 .map(problem -> new Finding(problem.withPath(path), SOURCE, Duration.ZERO));
     }
 
     /** It is critical if the job starts by itself: then nobody is watching. */
-    static Optional<Problem> failure(JobEntry job) {
+    static Optional<Problem> failure(JobEntry job, Instant now) {
         boolean unattended = !job.job().dependencies().isEmpty()
                 || job.schedules().values().stream()
                         .anyMatch(one -> one.schedule().enabled());
-        return failedRuns(job)
+        return failedRuns(job, now)
                 .or(() -> job.runs().values().stream()
                         .flatMap(run -> failedAttempts(run).stream())
                         .findFirst())
                 .map(problem -> problem.criticalIf(unattended));
     }
 
-    private static Optional<Problem> failedRuns(JobEntry job) {
-        Instant success = Objects.requireNonNullElse(job.history().lastSuccessAt(), Instant.MIN);
-        List<Run> failed = job.history().failed().stream()
-                .filter(run ->
-                        end(run).at().isAfter(success) && !end(run).reason().equals(Run.STOPPED_ON_REQUEST))
+    private static Optional<Problem> failedRuns(JobEntry job, Instant now) {
+
+        List<Run> failed = job.history().failedSinceSuccess(now).stream()
+                .filter(run -> !end(run).reason().equals(Run.STOPPED_ON_REQUEST))
                 .toList();
         if (failed.isEmpty()) {
             return Optional.empty();

@@ -15,6 +15,7 @@ import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.instance.Instance;
@@ -147,7 +148,9 @@ final class MasterSession implements MasterConnection.Handler {
 
     /** Whether the master has had the time to report the state of all tasks. */
     boolean knowsAllTasks() {
-        return masterConnection.isSubscribed() && !loop.clock().now().isBefore(subscribedAt.plus(RECONCILIATION_TIME));
+        return masterConnection.isSubscribed()
+                && StoredTimes.hasPassed(
+                        subscribedAt, RECONCILIATION_TIME, loop.clock().now());
     }
 
     private MasterConnection.Registration registration() {

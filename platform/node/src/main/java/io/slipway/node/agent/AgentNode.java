@@ -3,6 +3,7 @@ package io.slipway.node.agent;
 import io.slipway.agent.Agent;
 import io.slipway.events.EventFile;
 import io.slipway.events.EventsApi;
+import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.PathTable;
 import io.slipway.node.process.Daemon;
@@ -88,7 +89,7 @@ public final class AgentNode implements Node {
                                 process.ids(),
                                 process.clock()));
         HttpHandler api = new NestedContainers().inFrontOf(agent.handler());
-        ports.open(network.inFrontOf(withEvents(api, new EventsApi(events)), ports.units()));
+        ports.open(withTime(network.inFrontOf(withEvents(api, new EventsApi(events)), ports.units()), process.clock()));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {
@@ -101,6 +102,12 @@ public final class AgentNode implements Node {
             }
         });
         return new AgentNode(process, ports.url());
+    }
+
+    private static HttpHandler withTime(HttpHandler agent, Clock clock) {
+        return request -> request.path().equals("/system/health/v1")
+                ? agent.handle(request).thenApply(page -> HealthPage.timed(page, clock.now()))
+                : agent.handle(request);
     }
 
     private static HttpHandler withEvents(HttpHandler agent, HttpHandler events) {

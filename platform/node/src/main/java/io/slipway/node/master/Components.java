@@ -370,7 +370,8 @@ public final class Components {
                 base.home().resolve(""),
                 base.raft(),
                 context.units(),
-                base::toMaster);
+                base::toMaster,
+                base.process().clock());
         return new ClusterHealth(
                 masters,
                 context.shared().master(),

@@ -1,6 +1,5 @@
 package io.slipway.node.master;
 
-import io.slipway.node.process.NodeException;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.admission.Admission;
@@ -28,6 +27,7 @@ import io.slipway.membership.ClusterIdentity;
 import io.slipway.membership.LeaderForwarder;
 import io.slipway.membership.MasterDoors;
 import io.slipway.node.process.Home;
+import io.slipway.node.process.NodeException;
 import io.slipway.node.process.OverloadLimits;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.MembershipSettings;
@@ -159,8 +159,10 @@ public final class ControlPlane {
      * @param onFailure called once, when the log fails or the master is fenced, so that the process must end
      */
     public static ControlPlane start(ProcessContext process, Config config, Home home, Consumer<String> onFailure) {
-        EpochWiring.fence(home).ifPresent(fence -> { throw new NodeException(fence.successor().explanation()); });
-ControlPlane controlPlane = new ControlPlane(process, config, home, onFailure);
+        EpochWiring.fence(home).ifPresent(fence -> {
+            throw new NodeException(fence.successor().explanation());
+        });
+        ControlPlane controlPlane = new ControlPlane(process, config, home, onFailure);
         controlPlane.base.startLog();
         return controlPlane;
     }
@@ -211,7 +213,8 @@ ControlPlane controlPlane = new ControlPlane(process, config, home, onFailure);
     /** Agents get nothing from an empty or outdated state. */
     private HttpHandler ofThisCluster(HttpHandler door) {
         HttpHandler restored = restoration.map(one -> one.inFrontOf(door)).orElse(door);
-return shared.epochs().inFrontOf(ClusterIdentity.inFrontOf(restored, auth()::cluster), ClusterIdentity::isSession);
+        return shared.epochs()
+                .inFrontOf(ClusterIdentity.inFrontOf(restored, auth()::cluster), ClusterIdentity::isSession);
     }
 
     /** Without TLS, nodes identify themselves by the join token. */

@@ -1,7 +1,5 @@
 package io.slipway.node.master;
 
-import io.slipway.http.tls.Revocation;
-import io.slipway.membership.epoch.Fence;
 import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.JoinApi;
 import io.slipway.admission.MasterCertificate;
@@ -11,8 +9,10 @@ import io.slipway.frontdoor.RemoteAgents;
 import io.slipway.http.Peer;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.http.tls.NodeTls;
+import io.slipway.http.tls.Revocation;
 import io.slipway.http.tls.ServerTls;
 import io.slipway.master.http.AgentProof;
+import io.slipway.membership.epoch.Fence;
 import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -80,8 +80,10 @@ public final class MasterNode implements Node {
         }
         String own = ProcessContext.url(tls.isPresent() ? "https" : "http", listen.hostname(), server.port());
         String url = settings.publicUrl().orElse(own);
-        if (openFenced(home, door)) { return new MasterNode(process, url); }
-ControlPlane controlPlane = ControlPlane.start(
+        if (openFenced(home, door)) {
+            return new MasterNode(process, url);
+        }
+        ControlPlane controlPlane = ControlPlane.start(
                 process,
                 new ControlPlane.Config(
                         settings.master(server.port()),
@@ -115,12 +117,16 @@ ControlPlane controlPlane = ControlPlane.start(
     }
 
     /** A fenced master opens neither its log nor any component. It only tells clients where the cluster is now. */
-private static boolean openFenced(Home home, FrontDoor door) {
-Optional<Fence> fence = EpochWiring.fence(home);
-fence.ifPresent(closed -> { LOG.error("{}", closed.successor().explanation()); door.open(closed, Revocation.NONE, path -> true); });
-return fence.isPresent(); }
+    private static boolean openFenced(Home home, FrontDoor door) {
+        Optional<Fence> fence = EpochWiring.fence(home);
+        fence.ifPresent(closed -> {
+            LOG.error("{}", closed.successor().explanation());
+            door.open(closed, Revocation.NONE, path -> true);
+        });
+        return fence.isPresent();
+    }
 
-private static ControlPlane.Tls tls(
+    private static ControlPlane.Tls tls(
             NodeTls certificates, MasterCertificate renewal, MasterSettings settings, ProcessContext process) {
         return new ControlPlane.Tls(
                 new LogTls(certificates.keys(), certificates.trust(MASTERS)),

@@ -2,15 +2,11 @@ package io.slipway.node.master;
 
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.http.HttpHandler;
-import io.slipway.master.tasks.Task;
-import io.slipway.master.view.AgentView;
 import io.slipway.master.view.MasterView;
 import io.slipway.membership.ClusterIdentity;
 import io.slipway.membership.LeaderLocation;
 import io.slipway.membership.RetryResponses;
 import io.slipway.mesosapi.Survivors;
-import io.slipway.mesosapi.TaskStatus;
-import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.overview.volumes.VolumeRecovery;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.loop.EventLoop;
@@ -19,7 +15,6 @@ import io.slipway.scheduler.instance.InstanceId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -144,13 +139,7 @@ final class Restoration {
     }
 
     private CompletableFuture<List<String>> adopt(MasterView view) {
-        Survivors survivors = new Survivors(
-                view.agents().stream().collect(Collectors.toMap(AgentView::id, AgentView::info)),
-                view.frameworks().stream()
-                        .flatMap(framework -> framework.tasks().stream())
-                        .filter(task -> !task.statuses().isEmpty())
-                        .map(task -> new FromAgent.RunningTask(task.frameworkId(), task.info(), latest(task)))
-                        .toList());
+        Survivors survivors = view.survivors();
         Set<String> absent = new TreeSet<>(pending.agents());
         absent.removeAll(hosts(view));
         view.awaited().values().forEach(agent -> absent.add(agent.hostname()));
@@ -171,14 +160,6 @@ final class Restoration {
                                 .toList());
     }
 
-    /** After its registration an agent repeats earlier updates that were not acknowledged. */
-    private static TaskStatus latest(Task task) {
-        return task.statuses().stream()
-                .max(Comparator.comparing((TaskStatus status) -> status.state() == task.state())
-                        .thenComparing(TaskStatus::timestamp))
-                .orElseThrow();
-    }
-
     private void finish(List<String> report) {
         report.forEach(line -> LOG.info("restored from a backup: {}", line));
         base.events().log("cluster-restored", "host", base.config().master().hostname(), "reason", report.get(0));
@@ -188,7 +169,8 @@ final class Restoration {
         } catch (IOException e) {
             LOG.error("cannot note the end of the restore; the next start will wait for the agents again", e);
         }
-        shared.epochs().adopted(); shared.scheduler().resume();
+        shared.epochs().adopted();
+        shared.scheduler().resume();
         shared.jobs().resume();
         EventLoop.Timer unused = loop.schedule(SETTLING, () -> over = true);
     }

@@ -25,10 +25,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +49,7 @@ class RestoredClusterTest {
     @TempDir
     private Path folder;
 
+    private Duration agentAhead = Duration.ZERO;
     private final Closers closers = new Closers();
     private final Map<String, AutoCloseable> running = new TreeMap<>();
     private final int port = Ports.free();
@@ -220,7 +223,7 @@ class RestoredClusterTest {
                 "false");
         AgentNode agent = AgentNode.start(
                 AgentSettings.of(Role.AGENT.read(List.of(Source.flags(flags)))),
-                Clock.system(),
+                new ClockAhead(agentAhead),
                 Components.PATHS,
                 failure -> {});
         running.put(name, agent);
@@ -248,5 +251,68 @@ class RestoredClusterTest {
                         .within(Clock.system(), LIMIT)
                         .poll(condition::get, Boolean::booleanValue))
                 .isTrue();
+    }
+
+    @Test
+    void aFormerMasterIsFencedAndThenOnlyNamesTheNewOne() throws Exception {
+        int oldPort = Ports.free();
+        MasterSettings old = MasterSettings.of(Role.MASTER.read(List.of(Source.file(member("old", oldPort)))));
+        HttpTransport former = new NetworkTransport(URI.create("http://127.0.0.1:" + oldPort), LIMIT, LIMIT);
+        CompletableFuture<String> ended = new CompletableFuture<>();
+        running.put("old", MasterNode.start(old, Clock.system(), failure -> ended.complete(failure.reason())));
+        await(() -> former.send(HttpRequest.json("POST", "/v2/groups", "{\"id\":\"/g\"}"))
+                        .join()
+                        .status()
+                == 201);
+        Path backup = Files.write(
+                folder.resolve("backup"),
+                former.send(HttpRequest.get("/system/v1/backup")).join().body());
+        Path config = member("new", port);
+        assertThat(new CommandLine(new RestoreCommand(Map.of()))
+                        .execute(backup.toString(), "--config", config.toString()))
+                .isZero();
+        running.put(
+                "master",
+                MasterNode.start(
+                        MasterSettings.of(Role.MASTER.read(List.of(Source.file(config)))),
+                        Clock.system(),
+                        failure -> {}));
+        agentAhead = Duration.ofHours(1);
+        startAgent("127.0.0.3", 31000);
+        assertThat(ended).succeedsWithin(LIMIT).asString().contains("epoch 1", ":" + port);
+        running.remove("old").close();
+        running.put("old", MasterNode.start(old, Clock.system(), failure -> {}));
+        assertThat(new NetworkTransport(URI.create("http://127.0.0.1:" + oldPort), LIMIT, LIMIT)
+                        .send(HttpRequest.get("/v2/apps"))
+                        .join()
+                        .text())
+                .contains("no longer serves", ":" + port);
+        await(() -> get("/slipway/v1/problems")
+                .findValuesAsText("id")
+                .containsAll(List.of("former-master:127.0.0.1:" + oldPort, "clock-wrong:127.0.0.3")));
+        assertThat(folder.resolve("127.0.0.3/agents/0/meta/epochs")).content().contains(" 1 ");
+    }
+
+    private Path member(String home, int frontDoor) throws IOException {
+        return Files.write(
+                folder.resolve(home + ".conf"),
+                List.of(
+                        "home = " + folder.resolve(home),
+                        "port = " + frontDoor,
+                        "join-token = " + TOKEN,
+                        "member-id = m",
+                        "members = m@127.0.0.1:" + Ports.free()));
+    }
+
+    private record ClockAhead(Duration ahead) implements Clock {
+        @Override
+        public Instant now() {
+            return Clock.system().now().plus(ahead);
+        }
+
+        @Override
+        public long nanoTime() {
+            return Clock.system().nanoTime();
+        }
     }
 }

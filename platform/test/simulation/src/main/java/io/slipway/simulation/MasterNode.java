@@ -160,6 +160,13 @@ public final class MasterNode implements MasterEndpoint {
         }
     }
 
+    /** Sets its wall clock so far ahead, until the process ends. */
+    void setClockAhead(Duration ahead) {
+        if (process != null) {
+            process.loops.forEach(loop -> loop.setClockAhead(ahead));
+        }
+    }
+
     /** Its disk fails the next write, so the process exits. */
     public void failDisk() {
         if (process != null) {

@@ -28,7 +28,7 @@ public final class Masters {
 
     private final World world;
     private final List<MasterNode> nodes = new ArrayList<>();
-    private final LogGroup group;
+    private LogGroup group;
     private final long[] flushMs;
     private final List<String> acknowledged = new ArrayList<>();
     private final KillBudget killBudget = new KillBudget();
@@ -189,6 +189,13 @@ public final class Masters {
     public void losePower() {
         nodes.forEach(MasterNode::crash);
         nodes.forEach(node -> node.startAfter(world.faults().between(10, 30_000)));
+    }
+
+    /** All machines lose power. New ones with this log take their place, and are not started yet. */
+    void replaceAll(LogGroup restored) {
+        nodes.forEach(MasterNode::crash);
+        group = restored;
+        nodes.replaceAll(old -> new MasterNode(old.number(), world, restored, ClockError.EXACT));
     }
 
     /** All machines lose power the next time a member reaches {@code place}. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,12 +55,23 @@ public final class Network {
         private final Set<MasterEndpoint> away = new HashSet<>();
         private boolean partitioned;
         private int next;
+        private List<? extends MasterEndpoint> known = masters;
+        private Predicate<MasterEndpoint> admitted = master -> true;
+
+        /** From now on an agent tries these masters, and gets a session only where their front door admits it. */
+        void route(List<? extends MasterEndpoint> addresses, Predicate<MasterEndpoint> door) {
+            known = addresses;
+            admitted = door;
+            next = 0;
+        }
 
         @Override
         public AgentGateway.Session open(AgentGateway.Listener listener) {
             Connection<AgentGateway.Session> connection = new Connection<>(time, faults, false, listener::onClosed);
             MasterEndpoint master = add(connection);
-            connection.open(() -> master.isUp() ? master.agents().open(masterEnd(connection, listener)) : null);
+            connection.open(() -> master.isUp() && admitted.test(master)
+                    ? master.agents().open(masterEnd(connection, listener))
+                    : null);
             return new AgentGateway.Session() {
                 @Override
                 public void send(FromAgent message) {
@@ -140,8 +152,8 @@ public final class Network {
 
         /** Adds a connection to the next master. */
         private MasterEndpoint add(Connection<?> connection) {
-            MasterEndpoint master = masters.get(next);
-            next = (next + 1) % masters.size();
+            MasterEndpoint master = known.get(next);
+            next = (next + 1) % known.size();
             Link link = new Link(master, connection);
             own.removeIf(old -> old.connection.isClosed());
             own.add(link);

@@ -10,10 +10,12 @@ import io.slipway.scheduler.tasks.GoneAgents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ public final class TaskHistory {
     private final Map<String, TaskId> running = new HashMap<>();
 
     private final Map<TaskId, Instant> noticeDeadlines = new HashMap<>();
+    private final Set<Key> forgotten = new HashSet<>();
     private @Nullable KillBudget killBudget;
 
     private record Key(FrameworkId framework, TaskId task) {}
@@ -44,7 +47,7 @@ public final class TaskHistory {
     /** Reports that a process of the task was started. */
     void started(FrameworkId framework, TaskId task, AgentId agent) {
         AgentId before = started.putIfAbsent(new Key(framework, task), agent);
-        if (before != null) {
+        if (before != null && !forgotten.remove(new Key(framework, task))) {
             throw new AssertionError(
                     "task " + task + " is started on " + agent + " but was started on " + before + " before");
         }
@@ -161,6 +164,14 @@ public final class TaskHistory {
         if (gone && !status.taskId().equals(GoneAgents.QUESTION)) {
             reportedGone.put(key, status.state());
         }
+    }
+
+    /** Masters from a backup do not know of the tasks that have ended since, and may use their ids again. */
+    void mastersWereRestored() {
+        reportedGone.clear();
+        started.keySet().stream()
+                .filter(key -> !running.containsValue(key.task))
+                .forEach(forgotten::add);
     }
 
     /** Reports that an agent registered. */

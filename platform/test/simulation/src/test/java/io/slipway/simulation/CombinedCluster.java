@@ -71,10 +71,7 @@ final class CombinedCluster {
 
     CombinedCluster(long seed) {
         world = new World(seed, new Masters.Plan(3, false, Flaw.NONE));
-        world.masters()
-                .nodes()
-                .forEach(node -> node.restartWith((context, log, marathon, scheduler) ->
-                        parts.put(node, start(node, context, log, marathon, scheduler))));
+        world.masters().nodes().forEach(node -> restart(node, (context, log, marathon, scheduler) -> {}));
         Stream.of(WEB, DB, POD).forEach(app -> world.masters().killBudget().allow(app.toString(), 1_000));
         world.setEventsPerCheck(50);
         world.addAgents(4, "cpus:6;mem:4096;disk:1000;ports:[31000-31999]");
@@ -82,6 +79,18 @@ final class CombinedCluster {
                 "a master leads, and has all agents",
                 () -> leader().isPresent() && world.agents().stream().allMatch(SimulatedAgent::isRegistered),
                 Duration.ofMinutes(10));
+    }
+
+    /** Starts a master anew, from now on with a further component. */
+    void restart(MasterNode node, MasterNode.Extension further) {
+        node.restartWith((context, log, marathon, scheduler) -> {
+            parts.put(node, start(node, context, log, marathon, scheduler));
+            further.start(context, log, marathon, scheduler);
+        });
+    }
+
+    Parts parts(MasterNode node) {
+        return parts.get(node);
     }
 
     private Parts start(

@@ -36,6 +36,8 @@ final class CombinedRun {
 
     /** Each run leaves out some, because one feature often hides the faults of two others. */
     enum Feature {
+        RESTORES,
+        CLOCKS,
         RELEASES,
         SCALING,
         AUTOSCALING,
@@ -58,6 +60,8 @@ final class CombinedRun {
     private final CombinedRules rules;
     private final CombinedNeighbours neighbours;
     private final World world;
+    private final CombinedRestores restores;
+    private final CombinedClocks clocks;
     private final Set<SimulatedAgent> everDrained = new HashSet<>();
     private final Faults dice;
     private final List<Feature> features = new ArrayList<>();
@@ -77,15 +81,25 @@ final class CombinedRun {
         return run;
     }
 
+    /** With restores and jumps of clocks, and further features by the seed. */
+    static CombinedRun withDisasters(long seed) {
+        CombinedRun run = new CombinedRun(seed);
+        run.features.addAll(List.of(Feature.RESTORES, Feature.CLOCKS));
+        return run;
+    }
+
     CombinedRun(long seed, List<Feature> chosen) {
         cluster = new CombinedCluster(seed);
         rules = new CombinedRules(cluster);
         neighbours = new CombinedNeighbours(cluster);
         world = cluster.world;
         dice = world.faults();
+        restores = new CombinedRestores(cluster, this::pass);
+        clocks = new CombinedClocks(cluster);
         features.addAll(
                 chosen.isEmpty()
                         ? Stream.of(Feature.values())
+                                .filter(one -> one != Feature.RESTORES && one != Feature.CLOCKS)
                                 .filter(one -> !CROWDING.contains(one))
                                 .filter(one -> one == Feature.RELEASES || dice.chance(0.7))
                                 .toList()
@@ -102,6 +116,7 @@ final class CombinedRun {
                 pass(dice.chance(0.4) ? 0 : dice.below(20));
             }
             settle();
+            clocks.checkRecovered(this::pass);
         } catch (AssertionError e) {
             throw new AssertionError(
                     e.getMessage() + "\nat " + world.time().now() + ", after:\n" + String.join("\n", cluster.story), e);
@@ -170,6 +185,8 @@ final class CombinedRun {
                 cluster.load = dice.below(60);
                 cluster.note("the load is " + cluster.load);
             }
+            case RESTORES -> restores.loseAllMasters();
+            case CLOCKS -> clocks.jump();
             case DRAINS -> drain(agent, dice.chance(0.5));
             case QUOTAS -> limit(4 + dice.below(8));
             case RESIZING -> cluster.send("PUT", "/v2/apps" + DB + "?force=" + dice.chance(0.5), database());

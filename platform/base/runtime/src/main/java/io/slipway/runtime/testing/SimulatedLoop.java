@@ -3,6 +3,7 @@ package io.slipway.runtime.testing;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -16,6 +17,7 @@ public final class SimulatedLoop implements EventLoop {
     private final ClockError watch;
     private final Clock clock;
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
+    private Duration jump = Duration.ZERO;
     private long stalledUntilNanos;
     private boolean crashed;
     private boolean running;
@@ -24,7 +26,23 @@ public final class SimulatedLoop implements EventLoop {
         this.name = name;
         this.time = time;
         this.watch = watch;
-        this.clock = watch.on(time);
+        Clock own = watch.on(time);
+        this.clock = new Clock() {
+            @Override
+            public Instant now() {
+                return own.now().plus(jump);
+            }
+
+            @Override
+            public long nanoTime() {
+                return own.nanoTime();
+            }
+        };
+    }
+
+    /** Sets its wall clock so far ahead; zero sets it right again. Timers and the monotonic clock do not notice. */
+    public void setClockAhead(Duration ahead) {
+        jump = ahead;
     }
 
     /** Pauses the loop, like a long garbage collection or a stopped process. Tasks wait in order. */

@@ -1,6 +1,7 @@
 package io.slipway.alerts.state;
 
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.time.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,9 +61,7 @@ final class Difference {
 
     private boolean isReminderDue(Alert last) {
         Duration every = outbox.receiver().every();
-        return !every.isZero()
-                && outbox.waiting().isEmpty()
-                && !now.isBefore(last.at().plus(every));
+        return !every.isZero() && outbox.waiting().isEmpty() && StoredTimes.hasPassed(last.at(), every, now);
     }
 
     private void queue(Alert.News news, Problem problem) {

@@ -111,11 +111,13 @@ public final class BackupFile {
     }
 
     /** The index of the last entry of the log in a plain backup. */
-public static long index(byte[] plain) {
-ByteBuffer bytes = ByteBuffer.wrap(plain); int name = Long.BYTES + Integer.BYTES;
-return bytes.getLong(name + Short.BYTES + Short.toUnsignedInt(bytes.getShort(name))); }
+    public static long index(byte[] plain) {
+        ByteBuffer bytes = ByteBuffer.wrap(plain);
+        int name = Long.BYTES + Integer.BYTES;
+        return bytes.getLong(name + Short.BYTES + Short.toUnsignedInt(bytes.getShort(name)));
+    }
 
-private static long magic(byte[] file) {
+    private static long magic(byte[] file) {
         return file.length < Long.BYTES ? 0 : ByteBuffer.wrap(file).getLong();
     }
 

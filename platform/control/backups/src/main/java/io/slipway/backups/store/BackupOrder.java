@@ -29,10 +29,14 @@ public final class BackupOrder {
         public static final Position FIRST = new Position(0, 0);
 
         /** The name of the file that gives a backup this position. */
-        public String mark(String backup) { return backup + ".at-" + epoch + "-" + index; }
+        public String mark(String backup) {
+            return backup + ".at-" + epoch + "-" + index;
+        }
 
         @Override
-        public int compareTo(Position other) { return epoch == other.epoch ? Long.compare(index, other.index) : Long.compare(epoch, other.epoch); }
+        public int compareTo(Position other) {
+            return epoch == other.epoch ? Long.compare(index, other.index) : Long.compare(epoch, other.epoch);
+        }
     }
 
     /** @param files the sizes of all files by name */
@@ -40,14 +44,21 @@ public final class BackupOrder {
         files.forEach((name, bytes) -> {
             StoredBackup.parse(name, bytes).ifPresent(backups::add);
             Matcher mark = MARK.matcher(name);
-            if (mark.matches()) { positions.put(mark.group(1), new Position(Long.parseLong(mark.group(2)), Long.parseLong(mark.group(3)))); }
+            if (mark.matches()) {
+                positions.put(
+                        mark.group(1), new Position(Long.parseLong(mark.group(2)), Long.parseLong(mark.group(3))));
+            }
         });
     }
 
     /** All backups, series by series, each with its newest first. */
     public List<StoredBackup> newestFirst() {
-        return backups.stream().sorted(Comparator.comparing(StoredBackup::time).reversed()).map(StoredBackup::series).distinct()
-            .flatMap(series -> newestFirst(series).stream()).toList();
+        return backups.stream()
+                .sorted(Comparator.comparing(StoredBackup::time).reversed())
+                .map(StoredBackup::series)
+                .distinct()
+                .flatMap(series -> newestFirst(series).stream())
+                .toList();
     }
 
     /**
@@ -56,30 +67,47 @@ public final class BackupOrder {
      */
     public List<StoredBackup> newestFirst(String series) {
         Instant latest = highest(series).map(StoredBackup::time).orElse(Instant.MAX);
-        Comparator<StoredBackup> byPosition = Comparator.comparing(backup -> position(backup).orElse(backup.time().isAfter(latest) ? LAST : Position.FIRST));
-        return of(series).sorted(byPosition.thenComparing(StoredBackup::time).reversed()).toList();
+        Comparator<StoredBackup> byPosition = Comparator.comparing(
+                backup -> position(backup).orElse(backup.time().isAfter(latest) ? LAST : Position.FIRST));
+        return of(series)
+                .sorted(byPosition.thenComparing(StoredBackup::time).reversed())
+                .toList();
     }
 
     /** The position for a new backup. It follows all others also if a restore without an epoch began the log anew. */
     public Position next(String series, Position inLog) {
-        return highest(series).flatMap(this::position).filter(taken -> taken.compareTo(inLog) >= 0)
-            .map(taken -> new Position(taken.epoch(), taken.index() + 1)).orElse(inLog);
+        return highest(series)
+                .flatMap(this::position)
+                .filter(taken -> taken.compareTo(inLog) >= 0)
+                .map(taken -> new Position(taken.epoch(), taken.index() + 1))
+                .orElse(inLog);
     }
 
     /** Empty for a backup of a cluster that was not finalized. */
-    public Optional<Position> position(StoredBackup backup) { return Optional.ofNullable(positions.get(backup.name())); }
-
-    private Optional<StoredBackup> highest(String series) {
-        return of(series).filter(backup -> position(backup).isPresent()).max(Comparator.comparing(backup -> position(backup).orElseThrow()));
+    public Optional<Position> position(StoredBackup backup) {
+        return Optional.ofNullable(positions.get(backup.name()));
     }
 
-    private Stream<StoredBackup> of(String series) { return backups.stream().filter(backup -> backup.series().equals(series)); }
+    private Optional<StoredBackup> highest(String series) {
+        return of(series)
+                .filter(backup -> position(backup).isPresent())
+                .max(Comparator.comparing(backup -> position(backup).orElseThrow()));
+    }
+
+    private Stream<StoredBackup> of(String series) {
+        return backups.stream().filter(backup -> backup.series().equals(series));
+    }
 
     /** The marks of a series that come before {@code verified}, and whose backups are not among these files. */
     public List<String> unusedMarks(StoredBackup verified, Set<String> files) {
         Position limit = position(verified).orElse(Position.FIRST);
-        return positions.entrySet().stream().filter(mark -> !files.contains(mark.getKey()) && mark.getValue().compareTo(limit) <= 0)
-            .filter(mark -> StoredBackup.parse(mark.getKey(), 0).filter(backup -> backup.series().equals(verified.series())).isPresent())
-            .map(mark -> mark.getValue().mark(mark.getKey())).toList();
+        return positions.entrySet().stream()
+                .filter(mark ->
+                        !files.contains(mark.getKey()) && mark.getValue().compareTo(limit) <= 0)
+                .filter(mark -> StoredBackup.parse(mark.getKey(), 0)
+                        .filter(backup -> backup.series().equals(verified.series()))
+                        .isPresent())
+                .map(mark -> mark.getValue().mark(mark.getKey()))
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.slipway.backups.store;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package io.slipway.backups.store;
 
-import java.util.stream.Collectors;
 import io.slipway.backups.file.BackupException;
 import io.slipway.runtime.files.WholeFile;
 import java.time.Instant;
@@ -9,9 +8,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Which backups are kept. It counts backups and not their age, so a long outage or a wrong clock deletes no more.
@@ -37,16 +35,26 @@ public record Retention(int newest, int days) {
         List<String> expired = new ArrayList<>();
         Set<Instant> daysSeen = new HashSet<>(Set.of(verified.time().truncatedTo(ChronoUnit.DAYS)));
         int seen = 1;
-List<StoredBackup> earlier = new BackupOrder(names.stream().collect(Collectors.toMap(name -> name, name -> 0L)))
-  .newestFirst(verified.series()).stream().dropWhile(backup -> !backup.name().equals(verified.name())).skip(1).toList();
-for (StoredBackup backup : earlier) {
- boolean lastOfDay = daysSeen.add(backup.time().truncatedTo(ChronoUnit.DAYS)) && daysSeen.size() <= days;
- if (++seen > newest && !lastOfDay) { expired.add(backup.name()); }
-}
-names.stream().filter(name -> isAbandoned(name, verified)).forEach(expired::add);
-return expired; }
+        List<StoredBackup> earlier = new BackupOrder(names.stream().collect(Collectors.toMap(name -> name, name -> 0L)))
+                .newestFirst(verified.series()).stream()
+                        .dropWhile(backup -> !backup.name().equals(verified.name()))
+                        .skip(1)
+                        .toList();
+        for (StoredBackup backup : earlier) {
+            boolean lastOfDay = daysSeen.add(backup.time().truncatedTo(ChronoUnit.DAYS)) && daysSeen.size() <= days;
+            if (++seen > newest && !lastOfDay) {
+                expired.add(backup.name());
+            }
+        }
+        names.stream().filter(name -> isAbandoned(name, verified)).forEach(expired::add);
+        return expired;
+    }
 
-private static boolean isAbandoned(String name, StoredBackup verified) {
-return name.endsWith(WholeFile.UNFINISHED) && StoredBackup.parse(name.substring(0, name.lastIndexOf('.')), 0)
- .filter(backup -> backup.series().equals(verified.series()) && backup.time().isBefore(verified.time())).isPresent(); }
+    private static boolean isAbandoned(String name, StoredBackup verified) {
+        return name.endsWith(WholeFile.UNFINISHED)
+                && StoredBackup.parse(name.substring(0, name.lastIndexOf('.')), 0)
+                        .filter(backup -> backup.series().equals(verified.series())
+                                && backup.time().isBefore(verified.time()))
+                        .isPresent();
+    }
 }

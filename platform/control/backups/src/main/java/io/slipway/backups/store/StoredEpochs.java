@@ -15,7 +15,12 @@ public record StoredEpochs(BackupStore store) {
 
     /** The highest number of an epoch of any cluster here; 0 if none was restored. */
     public long highest() {
-        return store.list().keySet().stream().map(NAME::matcher).filter(Matcher::matches).mapToLong(name -> Long.parseLong(name.group(1))).max().orElse(0);
+        return store.list().keySet().stream()
+                .map(NAME::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(name -> Long.parseLong(name.group(1)))
+                .max()
+                .orElse(0);
     }
 
     /**
@@ -27,12 +32,19 @@ public record StoredEpochs(BackupStore store) {
     public Optional<Epoch> exchange(Epochs master) {
         return master.current().map(own -> {
             String prefix = "slipway-" + own.lineage() + "-";
-            List<Epoch> stored = store.list().keySet().stream().filter(name -> name.startsWith(prefix) && NAME.matcher(name).matches())
-                .flatMap(name -> Epoch.parse(new String(store.get(name), StandardCharsets.UTF_8)).stream()).toList();
+            List<Epoch> stored = store.list().keySet().stream()
+                    .filter(name ->
+                            name.startsWith(prefix) && NAME.matcher(name).matches())
+                    .flatMap(name -> Epoch.parse(new String(store.get(name), StandardCharsets.UTF_8)).stream())
+                    .toList();
             master.found(stored);
-            master.successor().ifPresent(later -> { throw new BackupException(later.explanation()); });
+            master.successor().ifPresent(later -> {
+                throw new BackupException(later.explanation());
+            });
             if (own.number() > 0 && !master.isAdopting() && !stored.contains(own)) {
-                store.put(prefix + own.number() + "-" + own.began().toEpochMilli() + ".epoch", own.text().getBytes(StandardCharsets.UTF_8));
+                store.put(
+                        prefix + own.number() + "-" + own.began().toEpochMilli() + ".epoch",
+                        own.text().getBytes(StandardCharsets.UTF_8));
             }
             return own;
         });

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * owner's loop.
  */
 public final class RestoredRuns {
-    private static final String UNKNOWN = "the cluster was restored from a backup, ";
+    static final String UNKNOWN = "the cluster was restored from a backup, ";
 
     private final Instant restoredAt;
     private final boolean repeat;

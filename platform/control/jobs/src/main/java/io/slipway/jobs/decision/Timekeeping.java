@@ -32,6 +32,7 @@ public final class Timekeeping {
     public static boolean isDue(JobsState state, Instant now) {
         return state.jobs().values().stream()
                 .anyMatch(entry -> entry.schedules().values().stream().anyMatch(timetable -> timetable.isDue(now))
+                        || ClockRecovery.isDue(entry, now)
                         || entry.runs().values().stream().anyMatch(run -> isOver(entry, run, now)));
     }
 
@@ -68,6 +69,7 @@ public final class Timekeeping {
      * @param waitReason why a run has not been launched yet; empty if unknown
      */
     public static void advance(Changes changes, Function<Run, String> waitReason) {
+        changes.state().jobs().values().forEach(entry -> ClockRecovery.rewind(changes, entry));
         for (JobEntry entry : changes.state().jobs().values()) {
             for (Timetable timetable : entry.schedules().values()) {
                 if (timetable.isDue(changes.now())) {
@@ -123,8 +125,11 @@ public final class Timekeeping {
                         others.stream().anyMatch(Run::isWaiting)));
         for (DueRun one : due) {
             String id = runId(schedule, one.nominal());
-            if (changes.job(job).flatMap(entry -> entry.run(id)).isPresent()) {
-                // The clock was set back, and the schedule was created again since: this time had its run already.
+            if (changes.job(job)
+                    .flatMap(entry -> entry.run(id))
+                    .filter(run -> !ClockRecovery.wasSkippedEarly(run, changes.now()))
+                    .isPresent()) {
+                // The clock was set back: this time had its run already.
                 changes.record(new JobsRecord.SchedulePut(job, schedule, one.nominal()));
             } else {
                 create(changes, job, id, schedule, one);

@@ -59,6 +59,21 @@ public record Attempt(
                 taskId, agentId, host, launchedAt, startedAt, now, last, now, preempted ? message : why, preempted);
     }
 
+    /** A copy whose time limits count from {@code now} at the latest. */
+    public Attempt notAfter(Instant now) {
+        return new Attempt(
+                taskId,
+                agentId,
+                host,
+                launchedAt.isAfter(now) ? now : launchedAt,
+                startedAt,
+                completedAt,
+                state,
+                stateSince.isAfter(now) ? now : stateSince,
+                message,
+                preempted);
+    }
+
     /** A copy that is preempted or evicted. */
     public Attempt preemptedBecause(String why) {
         return new Attempt(taskId, agentId, host, launchedAt, startedAt, completedAt, state, stateSince, why, true);

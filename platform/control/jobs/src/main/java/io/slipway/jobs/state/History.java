@@ -1,5 +1,6 @@
 package io.slipway.jobs.state;
 
+import io.slipway.runtime.time.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,6 +76,37 @@ public record History(
         }
         all.add(last);
         return all;
+    }
+
+    /** A time that a wrong clock has skipped can get its run later. */
+    History withoutSkipped(String id) {
+        return new History(
+                successCount,
+                failureCount,
+                lastSuccessAt,
+                lastFailureAt,
+                successful,
+                failed,
+                skipped.stream().filter(run -> !run.id().equals(id)).toList());
+    }
+
+    /** The failed runs since the last success. Runs that a wrong clock has ended far in the future do not count. */
+    public List<Run> failedSinceSuccess(Instant now) {
+        Instant last = Objects.requireNonNullElse(lastSuccessAt, Instant.MIN);
+        Instant success = StoredTimes.isAhead(last, now)
+                ? successful.stream()
+                        .map(History::endOf)
+                        .filter(end -> !StoredTimes.isAhead(end, now))
+                        .max(Instant::compareTo)
+                        .orElse(Instant.MIN)
+                : last;
+        return failed.stream()
+                .filter(run -> endOf(run).isAfter(success) && !StoredTimes.isAhead(endOf(run), now))
+                .toList();
+    }
+
+    private static Instant endOf(Run run) {
+        return Objects.requireNonNull(run.end()).at();
     }
 
     History after(JobsRecord.HistoryCut cut) {

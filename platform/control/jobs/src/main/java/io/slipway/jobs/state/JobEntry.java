@@ -57,17 +57,22 @@ public record JobEntry(
         return new JobEntry(job, schedules.without(id), runs, history, succeeded);
     }
 
-    /** Adds a run, replaces it, or moves it to the history. Its nominal time is decided from now on. */
+    /** Adds a run, replaces it, or moves it to the history. The nominal time of a new run is decided from now on. */
     JobEntry with(Run run) {
         PersistentMap<String, Timetable> times = schedules;
         Run.Nominal nominal = run.nominal();
-        Timetable timetable = nominal == null ? null : schedules.get(nominal.schedule());
+        Timetable timetable = nominal == null || runs.containsKey(run.id()) ? null : schedules.get(nominal.schedule());
         if (nominal != null && timetable != null && nominal.time().isAfter(timetable.lastNominal())) {
             times = times.with(nominal.schedule(), Timetable.of(job.id(), timetable.schedule(), nominal.time()));
         }
         return run.end() == null
                 ? new JobEntry(job, times, runs.with(run.id(), run), history, succeeded)
-                : new JobEntry(job, times, runs.without(run.id()), history.with(run), succeeded);
+                : new JobEntry(
+                        job,
+                        times,
+                        runs.without(run.id()),
+                        history.withoutSkipped(run.id()).with(run),
+                        succeeded);
     }
 
     JobEntry withSucceeded(Set<String> parents) {

@@ -1,6 +1,7 @@
 package io.slipway.master.health;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -98,6 +99,10 @@ public final class ClusterHealth {
         this.clock = clock;
     }
 
+    Instant now() {
+        return clock.now();
+    }
+
     /** This node. */
     NodeHealth own() {
         return masters.known().get(0);
@@ -185,13 +190,19 @@ public final class ClusterHealth {
                         : found.get()
                                 .handle(HttpRequest.get("/system/health/v1"))
                                 .thenApply(answer -> answer))
-                .thenApply(answer -> read(agent, answer))
+                .thenApply(answer -> read(agent, answer).withClock(HealthPage.clockAhead(answer, clock.now())))
                 .toCompletableFuture();
     }
 
     private static NodeHealth read(AgentView agent, HttpResponse answer) {
         if (!(answer instanceof HttpResponse.Full full) || answer.status() != 200) {
-            return unwell(agent, "the agent answered with status " + answer.status());
+            return unwell(
+                    agent,
+                    "the agent answered with status " + answer.status()
+                            + (answer instanceof HttpResponse.Full refusal
+                                            && refusal.text().contains("certificate")
+                                    ? ", because a certificate is refused"
+                                    : ""));
         }
         try {
 

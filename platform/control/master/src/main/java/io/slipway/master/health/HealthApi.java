@@ -53,7 +53,11 @@ public final class HealthApi implements HttpHandler {
     public HealthApi(ClusterHealth cluster, String version) {
         this.cluster = cluster;
         this.version = version;
-        router.on("GET", "/", (request, path) -> CompletableFuture.completedStage(own(Sight.of(request))))
+        router.on(
+                        "GET",
+                        "/",
+                        (request, path) -> CompletableFuture.completedStage(
+                                HealthPage.timed(own(Sight.of(request)), cluster.now())))
                 .on("GET", "/units", (request, path) -> answer(report -> json(unitList(units(report.nodes())))))
                 .on("GET", "/units/{unit}", (request, path) -> answer(report -> unit(report, path.get("unit"))))
                 .on(

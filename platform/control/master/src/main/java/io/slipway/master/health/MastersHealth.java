@@ -1,5 +1,6 @@
 package io.slipway.master.health;
 
+import io.slipway.http.HealthPage;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
@@ -10,6 +11,7 @@ import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.Failures;
+import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ public final class MastersHealth implements ClusterHealth.Masters {
     private final String hostname;
     private final Path folder;
     private final RaftLog log;
+    private final Clock clock;
     private final Supplier<List<UnitHealth>> components;
     private final Function<String, Optional<HttpTransport>> doors;
 
@@ -50,7 +53,9 @@ public final class MastersHealth implements ClusterHealth.Masters {
             Path folder,
             RaftLog log,
             Supplier<List<UnitHealth>> components,
-            Function<String, Optional<HttpTransport>> doors) {
+            Function<String, Optional<HttpTransport>> doors,
+            Clock clock) {
+        this.clock = clock;
         this.doors = doors;
         this.self = self;
         this.hostname = hostname;
@@ -89,6 +94,7 @@ public final class MastersHealth implements ClusterHealth.Masters {
                 .send(HttpRequest.get("/system/health/v1"))
                 .thenApply(page -> page.status() == 200
                         ? node(member, ReportedUnits.read(Json.parse(page.body())), true)
+                                .withClock(HealthPage.clockAhead(page, clock.now()))
                         : silent(member, "status " + page.status()))
                 .exceptionally(failure -> silent(member, Failures.cause(failure).toString()))
                 .completeOnTimeout(

@@ -2,10 +2,12 @@ package io.slipway.master.health;
 
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A node and its units.
@@ -16,15 +18,35 @@ import java.util.Map;
  * @param host its name
  * @param mesosId its agent id; empty if there is none
  * @param answered whether the node itself has reported the units
+ * @param clockAhead of the clock of the master that has asked; empty if the node has not told its time
  */
 public record NodeHealth(
-        boolean leader, String role, String ip, String host, String mesosId, List<UnitHealth> units, boolean answered) {
+        boolean leader,
+        String role,
+        String ip,
+        String host,
+        String mesosId,
+        List<UnitHealth> units,
+        boolean answered,
+        Optional<Duration> clockAhead) {
     /** The kind of problem of a node that does not answer. */
     public static final String DOWN = "node-down";
 
     /** Copies the list. */
     public NodeHealth {
         units = List.copyOf(units);
+    }
+
+    /** A node whose time is not known. */
+    public NodeHealth(
+            boolean leader,
+            String role,
+            String ip,
+            String host,
+            String mesosId,
+            List<UnitHealth> units,
+            boolean answered) {
+        this(leader, role, ip, host, mesosId, units, answered, Optional.empty());
     }
 
     /** As the node itself reports it. */
@@ -35,6 +57,11 @@ public record NodeHealth(
     /** The unit of a node that does not answer. */
     static UnitHealth down(UnitHealth.Unit unit, String why, String next) {
         return unit.reporting(List.of(Problem.critical(DOWN, Problem.THIS_NODE, why, next)), "");
+    }
+
+    /** The same node with the difference of its clock. */
+    public NodeHealth withClock(Optional<Duration> ahead) {
+        return new NodeHealth(leader, role, ip, host, mesosId, units, answered, ahead);
     }
 
     /** Whether all its units are healthy. */

@@ -3,12 +3,18 @@ package io.slipway.master.view;
 import io.slipway.allocator.Quota;
 import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
+import io.slipway.master.tasks.Task;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.mesosapi.agent.FromAgent;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A snapshot of the leading master.
@@ -52,5 +58,24 @@ public record MasterView(
         quotas = Map.copyOf(quotas);
         weights = Map.copyOf(weights);
         inverseAnswers = List.copyOf(inverseAnswers);
+    }
+
+    /** What the agents have reported, for masters that were restored from a backup. */
+    public Survivors survivors() {
+        return new Survivors(
+                agents().stream().collect(Collectors.toMap(AgentView::id, AgentView::info)),
+                frameworks().stream()
+                        .flatMap(framework -> framework.tasks().stream())
+                        .filter(task -> !task.statuses().isEmpty())
+                        .map(task -> new FromAgent.RunningTask(task.frameworkId(), task.info(), latest(task)))
+                        .toList());
+    }
+
+    /** After its registration an agent repeats earlier updates that were not acknowledged. */
+    private static TaskStatus latest(Task task) {
+        return task.statuses().stream()
+                .max(Comparator.comparing((TaskStatus status) -> status.state() == task.state())
+                        .thenComparing(TaskStatus::timestamp))
+                .orElseThrow();
     }
 }

@@ -3,7 +3,7 @@ package io.slipway.membership.epoch;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.membership.RetryResponses;
+import io.slipway.membership.ClusterIdentity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,6 +13,7 @@ public record Fence(Epoch successor) implements HttpHandler {
     static final String HEADER = "X-Slipway-Fenced";
 
     private static final String FILE = "fenced";
+    private static final String LONGER_THAN_CLIENTS_WAIT = "3600";
 
     /** Empty unless the master with these files was fenced. */
     public static Optional<Fence> of(EpochFiles files) {
@@ -26,8 +27,10 @@ public record Fence(Epoch successor) implements HttpHandler {
     /** With this status, agents and clients try their next master, which may be a new one. */
     @Override
     public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-        HttpResponse refusal = RetryResponses.retryLater(successor.explanation());
-        return CompletableFuture.completedFuture(
-                refusal.withHeaders(refusal.headers().with(HEADER, successor.lineage())));
+        boolean ofAgent = ClusterIdentity.isSession(request) || ClusterIdentity.isQuestionOfAgent(request);
+        HttpResponse refusal = HttpResponse.message(503, successor.explanation());
+        return CompletableFuture.completedFuture(refusal.withHeaders(refusal.headers()
+                .with("Retry-After", ofAgent ? "1" : LONGER_THAN_CLIENTS_WAIT)
+                .with(HEADER, successor.lineage())));
     }
 }

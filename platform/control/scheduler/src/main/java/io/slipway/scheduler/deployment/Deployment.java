@@ -6,6 +6,7 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.instance.InstanceId;
 import java.time.Instant;
 import java.util.List;
@@ -112,6 +113,13 @@ public record Deployment(
     /** Returns a copy at another step. */
     public Deployment at(int step) {
         return new Deployment(id, version, before, after, groups, steps, step, sentenced, wipe, startedAt);
+    }
+
+    /** Its time limit counts from {@code now} if its version is far ahead, as it is after a clock was wrong. */
+    public Deployment startingAt(Instant now) {
+        return StoredTimes.isAhead(startedAt, now)
+                ? new Deployment(id, version, before, after, groups, steps, currentStep, sentenced, wipe, now)
+                : this;
     }
 
     /** Returns a copy with the affected apps and groups of {@code changes}. */

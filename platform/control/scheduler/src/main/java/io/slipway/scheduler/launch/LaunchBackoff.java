@@ -2,6 +2,7 @@ package io.slipway.scheduler.launch;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.runtime.time.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -43,7 +44,9 @@ public final class LaunchBackoff {
     /** When {@code app} can be launched again; empty when it can be launched now. */
     public Optional<Instant> until(RunSpec app, Instant now) {
         Delay delay = delays.get(Key.of(app));
-        return delay == null || !delay.until().isAfter(now) ? Optional.empty() : Optional.of(delay.until());
+        return delay == null || StoredTimes.hasPassed(delay.until().minus(delay.length()), delay.length(), now)
+                ? Optional.empty()
+                : Optional.of(delay.until());
     }
 
     /** The length of the current or last delay of {@code app}; zero without one. */

@@ -175,8 +175,9 @@ public final class Deployer {
         }
     }
 
-    private static Deployment plan(Proposal proposal, Planner.Order order) {
-        return Planner.plan(proposal.changes(), proposal.index().dependencies().layers(), order);
+    private Deployment plan(Proposal proposal, Planner.Order order) {
+        return Planner.plan(proposal.changes(), proposal.index().dependencies().layers(), order)
+                .startingAt(builder.now());
     }
 
     private void begin(

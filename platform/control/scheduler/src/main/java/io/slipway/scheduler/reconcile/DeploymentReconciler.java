@@ -11,6 +11,7 @@ import io.slipway.marathonapi.UnreachableStrategy;
 import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.DeploymentLifecycle;
@@ -122,12 +123,14 @@ public final class DeploymentReconciler {
     }
 
     /** When an unreachable instance becomes inactive or is removed; empty when it never does. */
-    static Optional<Instant> deadline(RunSpec app, Instance instance, Instant connectedAt) {
+    static Optional<Instant> deadline(RunSpec app, Instance instance, Instant connectedAt, Instant now) {
         if (!instance.condition().isUnreachable()
                 || !(app.unreachableStrategy() instanceof UnreachableStrategy.After after)) {
             return Optional.empty();
         }
-        Instant since = instance.since().isBefore(connectedAt) ? connectedAt : instance.since();
+        Instant since = instance.since().isBefore(connectedAt) || StoredTimes.isAhead(instance.since(), now)
+                ? connectedAt
+                : instance.since();
         boolean inactive = instance.condition() == Condition.UNREACHABLE_INACTIVE;
         return Optional.of(since.plusSeconds(
                 inactive
@@ -174,7 +177,7 @@ public final class DeploymentReconciler {
 
     private boolean isExpired(RunSpec app, Instance instance) {
         return instance.condition().isUnreachable()
-                && deadline(app, instance, connectedAt)
+                && deadline(app, instance, connectedAt, now)
                         .filter(deadline -> !deadline.isAfter(now))
                         .isPresent();
     }

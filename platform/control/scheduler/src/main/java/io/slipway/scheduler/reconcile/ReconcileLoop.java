@@ -3,6 +3,7 @@ package io.slipway.scheduler.reconcile;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Instance;
@@ -45,6 +46,7 @@ public final class ReconcileLoop {
     private final Set<String> deployments = new TreeSet<>();
     private int rounds;
     private Instant connectedAt = NEVER;
+    private Instant lastRun = Instant.EPOCH;
 
     /** Performs one round of {@link DeploymentReconciler}, and returns what is left to do. */
     public interface Rounds {
@@ -84,6 +86,7 @@ public final class ReconcileLoop {
      */
     public void connectionChanged(boolean connected) {
         connectedAt = connected ? loop.clock().now() : NEVER;
+        lastRun = loop.clock().now();
     }
 
     /** Calls {@link #run()} soon, once for many calls. */
@@ -99,6 +102,11 @@ public final class ReconcileLoop {
 
     /** Performs rounds until nothing is left to do, or until other work must run on the loop. */
     public void run() {
+        Instant now = loop.clock().now();
+        if (!connectedAt.equals(NEVER) && StoredTimes.isAhead(lastRun, now)) {
+            connectedAt = now; // the clock was set back, so the time of unreachable instances counts anew
+        }
+        lastRun = now;
         Set<PathId> touched = new TreeSet<>();
         Set<String> moved = new TreeSet<>();
         for (int some = 0; leading.getAsBoolean() && collect(touched, moved); some++) {
@@ -151,8 +159,8 @@ public final class ReconcileLoop {
         Instant next = NEVER;
         for (Instance instance : counts.unreachable() > 0 ? core.instances(id) : List.<Instance>of()) {
             if (instance.condition().isUnreachable()) {
-                Instant deadline = app.flatMap(
-                                definition -> DeploymentReconciler.deadline(definition, instance, connectedAt))
+                Instant deadline = app.flatMap(definition -> DeploymentReconciler.deadline(
+                                definition, instance, connectedAt, loop.clock().now()))
                         .orElse(NEVER);
                 next = deadline.isBefore(next) ? deadline : next;
             }

@@ -3,6 +3,7 @@ package io.slipway.scheduler.release;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.release.JobStatus.Phase;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class JobMachine {
                     : release.plan().policy().timeout();
             Instant since = active ? job.since() : release.status().timedSince();
             if ((active || (idle && job.phase() == Phase.WAITING))
-                    && since.plus(limit).isBefore(now)) {
+                    && (since.plus(limit).isBefore(now) || StoredTimes.isAhead(since, now))) {
                 return Optional.of(new Problem(
                         Problem.Kind.LATE,
                         "job " + ReleaseJob.jobId(job.id()) + " had not " + (active ? "ended" : "started") + " after "

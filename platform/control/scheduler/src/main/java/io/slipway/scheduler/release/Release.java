@@ -84,14 +84,19 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
 
     /** A release that starts with this deployment. It has no stages if no app has instances to keep. */
     public static Release started(String id, Plan plan, String deployment) {
-        ReleaseStatus status = ReleaseStatus.started(deployment, plan.startedAt)
+        return started(id, plan, deployment, plan.startedAt);
+    }
+
+    /** @param since its waits count from here; the time of its plan is a version, which can be far ahead of the clock */
+    public static Release started(String id, Plan plan, String deployment, Instant since) {
+        ReleaseStatus status = ReleaseStatus.started(deployment, since)
                 .withJobs(plan.jobs.stream()
-                        .map(job -> new JobStatus(job.id(), JobStatus.Phase.WAITING, plan.startedAt, ""))
+                        .map(job -> new JobStatus(job.id(), JobStatus.Phase.WAITING, since, ""))
                         .toList());
         boolean staged = plan.policy.staging() != null
                 && plan.before.values().stream()
                         .anyMatch(old -> Split.divides(old, Objects.requireNonNull(plan.apps.get(old.id()))));
-        return new Release(id, plan, staged ? status.with(Stage.first(plan.startedAt)) : status);
+        return new Release(id, plan, staged ? status.with(Stage.first(since)) : status);
     }
 
     /** Returns a copy with another status. After the release has ended, the data for a rollback is dropped. */

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.release;
 
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Instant;
@@ -133,13 +134,14 @@ public final class ReleaseMachine {
         return apps.stream()
                 .allMatch(app -> app.isComplete()
                         && (app.checked()
-                                || !(app.since().isAfter(started) ? app.since() : started)
-                                        .plus(release.plan().policy().minRunning())
-                                        .isAfter(now)));
+                                || StoredTimes.hasPassed(
+                                        app.since().isAfter(started) ? app.since() : started,
+                                        release.plan().policy().minRunning(),
+                                        now)));
     }
 
     private static Optional<Problem> late(Release release, List<AppStatus> apps, Instant since, Instant now) {
-        if (!since.plus(release.plan().policy().timeout()).isBefore(now)) {
+        if (!since.plus(release.plan().policy().timeout()).isBefore(now) && !StoredTimes.isAhead(since, now)) {
             return Optional.empty();
         }
         String lacks = apps.stream()

@@ -3,6 +3,7 @@ package io.slipway.scheduler.release;
 import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.Staging;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.Stage.Phase;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public final class StageMachine {
     }
 
     private boolean isOver(Duration time) {
-        return !stage.since().plus(time).isAfter(now);
+        return StoredTimes.hasPassed(stage.since(), time, now);
     }
 
     private Staging.Step step() {
@@ -91,7 +92,7 @@ public final class StageMachine {
         if (seen.lack().isPresent()) {
             return stage.withNote(seen.lack().get());
         } else if (seen.apps().stream()
-                .anyMatch(app -> app.since().plus(policy.minRunning()).isAfter(now))) {
+                .anyMatch(app -> !StoredTimes.hasPassed(app.since(), policy.minRunning(), now))) {
             return stage.phase() == Phase.CHECKING
                     ? stage.withNote("the new instances have not run for long enough")
                     : stage.in(Phase.CHECKING, now);

@@ -23,6 +23,7 @@ import io.slipway.scheduler.release.PlannedJob;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseTable;
 import io.slipway.scheduler.release.Split;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -180,7 +181,11 @@ public final class SchedulerCore implements Core<Entry> {
             }
         }
         Release.Plan plan = new Release.Plan(started.policy(), started.at(), changes, restored, started.jobs());
-        return Release.started(started.id(), plan, started.deployment());
+        Instant since = deployment(started.deployment())
+                .filter(own -> own.version().equals(started.at()))
+                .map(Deployment::startedAt)
+                .orElse(started.at());
+        return Release.started(started.id(), plan, started.deployment(), since);
     }
 
     private void put(Instance instance) {

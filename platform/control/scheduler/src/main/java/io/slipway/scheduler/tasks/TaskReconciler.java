@@ -2,6 +2,7 @@ package io.slipway.scheduler.tasks;
 
 import io.slipway.mesosapi.Call;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.time.StoredTimes;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -118,7 +119,7 @@ final class TaskReconciler {
         Instant before = loop.clock().now().minus(LAUNCH_TIMEOUT);
         for (Instance instance : core.instances().all()) {
             if (instance.condition() == Condition.PROVISIONED
-                    && instance.since().isBefore(before)) {
+                    && (instance.since().isBefore(before) || StoredTimes.isAhead(instance.since(), before))) {
                 unanswered.put(instance.id(), instance.incarnation());
             }
         }

@@ -92,6 +92,16 @@ public final class LogDisk {
         inUse = false;
     }
 
+    /** Another disk with what this one has flushed. */
+    LogDisk copy() {
+        LogDisk copy = new LogDisk();
+        copy.entries.putAll(entries);
+        copy.snapshot = snapshot;
+        copy.term = term;
+        copy.vote = vote;
+        return copy;
+    }
+
     long term() {
         return term;
     }

@@ -49,6 +49,13 @@ public final class LogGroup {
         return member;
     }
 
+    /** Another log, whose members all begin with what this member has on its disk now. */
+    public LogGroup copyOf(int member) {
+        LogGroup copy = new LogGroup(size(), mail, random, settings);
+        Arrays.setAll(copy.disks, i -> disks[member].copy());
+        return copy;
+    }
+
     /** Sets the callback for every step of every member. */
     public void setCrashPoints(CrashPoints crashPoints) {
         this.crashPoints = crashPoints;
