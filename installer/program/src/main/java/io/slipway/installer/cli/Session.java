@@ -69,8 +69,20 @@ final class Session implements AutoCloseable {
         this.inventory = inventory;
         this.state = state;
         this.fleet = fleet;
-        this.shared = new SharedState(fleet, inventory.masters(), state, context.user(), context.terminal()::note);
+        this.shared =
+                new SharedState(fleet, sharingHosts(inventory, state), state, context.user(), context.terminal()::note);
         this.cluster = new TunnelledCluster(fleet, inventory.ports().frontDoor(), this::credentials, context.clock());
+    }
+
+    /** While all masters are being replaced, only the earlier ones have the lock and the generation. */
+    private static List<HostSpec> sharingHosts(Inventory inventory, StateFolder state) {
+        Set<String> before = masters(state);
+        return inventory.masters().stream().anyMatch(host -> before.contains(host.address()))
+                ? inventory.masters()
+                : Stream.concat(
+                                inventory.masters().stream(),
+                                before.stream().map(name -> HostSpec.of(name, Role.MASTER)))
+                        .toList();
     }
 
     Inventory inventory() {
@@ -111,7 +123,10 @@ final class Session implements AutoCloseable {
         shared.begin(context.clock().now(), Ids.secure());
     }
 
-    /** The cluster's release for a folder that may lack its archive, as one from a backup does. Never another version. */
+    /**
+     * The cluster's release for a folder that may lack its archive, as one from a backup does. Never another
+     * version.
+     */
     ReleaseArchive recoveredRelease() {
         if (!releases().isLost()) {
             return releases().expected();
@@ -121,11 +136,10 @@ final class Session implements AutoCloseable {
         ReleaseArchive found = Optional.of(offered)
                 .filter(one -> hasVersion(one, known))
                 .or(() -> own().filter(one -> hasVersion(one, known)))
-                .orElseThrow(
-                        () -> new CommandException(
-                                "the cluster ran release " + known + ", but only "
-                                        + offered.id().id()
-                                        + " is at hand. No host was changed. Set 'archive' in cluster.yaml to an archive of that version."));
+                .orElseThrow(() -> new CommandException("the cluster ran release " + known + ", but only "
+                        + offered.id().id()
+                        + " is at hand. No host was changed. Set 'archive'"
+                        + " in cluster.yaml to an archive of that version."));
         if (!known.equals(found.id().id())) {
             note("note: the archive of release " + known + " is lost; all hosts get "
                     + found.id().id());

@@ -92,7 +92,8 @@ final class TakeOverCommand extends RecoveryCommand {
                     && (!hasState || (!keepOwn && session.shared().staleness().isPresent()))) {
                 throw new CommandException(
                         "the masters have no copy of the installer's state. Copy the folder of the last run, or run"
-                                + " 'slipway install backup' there. If it is lost, use an older folder or a backup, with --keep-own.");
+                                + " 'slipway install backup' there. If it is lost, use"
+                                + " an older folder or a backup, with --keep-own.");
             }
             if (latest.isEmpty() || !hasState || session.shared().staleness().isPresent()) {
                 copy.ifPresent(files -> replace(session, files, latest));
@@ -115,14 +116,13 @@ final class TakeOverCommand extends RecoveryCommand {
                 .flatMap(outcome -> outcome.value().stream())
                 .filter(id -> session.state().clusterId().map(id::equals).orElseGet(() -> ownership.hasSameName(id)))
                 .findFirst()
-                .orElseThrow(
-                        () -> found.stream()
-                                .<RuntimeException>flatMap(outcome -> outcome.failure().stream())
-                                .findFirst()
-                                .orElseGet(
-                                        () -> new CommandException(
-                                                "no master in cluster.yaml has the cluster '" + inventory.clusterName()
-                                                        + "'. Correct the file; if the masters are lost, use 'slipway install restore'.")));
+                .orElseThrow(() -> found.stream()
+                        .<RuntimeException>flatMap(outcome -> outcome.failure().stream())
+                        .findFirst()
+                        .orElseGet(() -> new CommandException(
+                                "no master in cluster.yaml has the cluster '" + inventory.clusterName()
+                                        + "'. Correct the file; if the masters are"
+                                        + " lost, use 'slipway install restore'.")));
     }
 
     private void replace(Session session, SharedState.Sealed copy, Optional<Generation> latest) {

@@ -29,7 +29,8 @@ public record RecoveredYaml(String text) {
     }
 
     /**
-     * Without the names of files that are missing here. SSH then uses its default keys, and the installer its own release.
+     * Without the names of files that are missing here. SSH then uses its default keys, and the installer its own
+     * release.
      *
      * @param copies the folder that has the files of other settings, under the names of their keys
      */
@@ -47,7 +48,10 @@ public record RecoveredYaml(String text) {
         return result;
     }
 
-    /** With other agents of a role, unless the list is empty. New hosts get the settings of those that leave, in order. */
+    /**
+     * With other agents of a role, unless the list is empty. New hosts get the settings of those that leave, in
+     * order.
+     */
     public RecoveredYaml withAgents(Role role, List<String> addresses) {
         List<HostSpec> known = Form.lists(Yaml.parse(text, new ArrayList<>())).hosts().stream()
                 .filter(host -> host.is(role))

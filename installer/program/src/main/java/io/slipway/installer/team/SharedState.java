@@ -63,7 +63,8 @@ public final class SharedState implements AutoCloseable {
         onMasters(steps -> steps.lock(folderId, user)).forEach((master, holder) -> {
             throw new StateException(
                     "another installer is working on this cluster: " + holder + " on " + master.address()
-                            + ". Nothing was changed. Wait until it has finished; if its machine is gone, end that process.");
+                            + ". Nothing was changed. Wait until it has finished;"
+                            + " if its machine is gone, end that process.");
         });
     }
 
@@ -84,10 +85,10 @@ public final class SharedState implements AutoCloseable {
     /** Why this folder must not be used; empty if it is up to date. */
     public Optional<String> staleness() {
         return latest().filter(one -> !known().contains(one))
-                .map(
-                        one -> "the installer's state in this folder is stale: another copy has brought the cluster to "
-                                + one
-                                + ". Fetch its state with 'slipway install take-over --key-file FILE', or copy its folder.");
+                .map(one -> "the installer's state in this folder is stale: another copy has brought the cluster to "
+                        + one
+                        + ". Fetch its state with 'slipway install take-over"
+                        + " --key-file FILE', or copy its folder.");
     }
 
     /** Makes all other copies stale. */

@@ -2,8 +2,8 @@ package io.slipway.problems;
 
 import io.slipway.master.health.NodeHealth;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.runtime.time.Clock;
-import io.slipway.runtime.time.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.slipway.alerts.state;
 
 import io.slipway.runtime.health.Problem;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

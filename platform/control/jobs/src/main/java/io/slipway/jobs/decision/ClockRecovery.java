@@ -5,7 +5,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import java.time.Instant;
 
 /** Brings schedules and active runs back to the present after a clock was far ahead. */

@@ -1,6 +1,6 @@
 package io.slipway.jobs.state;
 
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

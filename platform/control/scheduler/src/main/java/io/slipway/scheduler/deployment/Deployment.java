@@ -6,7 +6,7 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.instance.InstanceId;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.slipway.scheduler.launch;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

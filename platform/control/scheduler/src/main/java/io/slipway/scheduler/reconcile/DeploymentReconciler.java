@@ -11,7 +11,7 @@ import io.slipway.marathonapi.UnreachableStrategy;
 import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.DeploymentLifecycle;

@@ -3,7 +3,7 @@ package io.slipway.scheduler.reconcile;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.loop.EventLoop;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Instance;

@@ -3,7 +3,7 @@ package io.slipway.scheduler.release;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.release.JobStatus.Phase;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import java.time.Duration;

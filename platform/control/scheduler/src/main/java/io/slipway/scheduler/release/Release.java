@@ -87,7 +87,9 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
         return started(id, plan, deployment, plan.startedAt);
     }
 
-    /** @param since its waits count from here; the time of its plan is a version, which can be far ahead of the clock */
+    /**
+     * @param since its waits count from here; the time of its plan is a version, which can be far ahead of the clock
+     */
     public static Release started(String id, Plan plan, String deployment, Instant since) {
         ReleaseStatus status = ReleaseStatus.started(deployment, since)
                 .withJobs(plan.jobs.stream()

@@ -1,7 +1,7 @@
 package io.slipway.scheduler.release;
 
 import io.slipway.marathonapi.Timestamps;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.slipway.scheduler.release;
 import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.Staging;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.Stage.Phase;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.slipway.scheduler.tasks;
 
 import io.slipway.mesosapi.Call;
 import io.slipway.runtime.loop.EventLoop;
-import io.slipway.runtime.time.StoredTimes;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;

@@ -1,4 +1,4 @@
-package io.slipway.runtime.time;
+package io.slipway.runtime.skew;
 
 import java.time.Duration;
 import java.time.Instant;
