@@ -34,7 +34,7 @@ final class ServiceShell extends NodeCall {
     @Option(
             names = {"--instance", "--node"},
             paramLabel = "NODE",
-            description = "Its name or number. Default: the first healthy one.")
+            description = "Its name or number. Default: the first healthy one, or else one that runs.")
     private String node = "";
 
     private int exitCode;
@@ -64,12 +64,11 @@ final class ServiceShell extends NodeCall {
     private Task choose(App app) {
         return app.tasks().stream()
                 .filter(Task::running)
-                .filter(task -> node.isEmpty()
-                        ? task.healthy().orElse(!app.hasHealthChecks())
-                        : node.matches("(.+-)?" + task.instanceIndex()))
-                .min(Comparator.comparingInt(Task::instanceIndex))
-                .orElseThrow(() ->
-                        new CommandException((node.isEmpty() ? "no node is healthy" : "no node '" + node + "' runs")
+                .filter(task -> node.isEmpty() || node.matches("(.+-)?" + task.instanceIndex()))
+                .min(Comparator.comparing((Task task) -> !task.healthy().orElse(false))
+                        .thenComparingInt(Task::instanceIndex))
+                .orElseThrow(
+                        () -> new CommandException((node.isEmpty() ? "no node runs" : "no node '" + node + "' runs")
                                 + "; see 'slipway service " + name() + " nodes'."));
     }
 

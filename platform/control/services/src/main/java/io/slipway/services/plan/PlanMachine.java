@@ -45,6 +45,9 @@ public final class PlanMachine {
 
     static final String HAS_LEFT = "has-left";
 
+    /** The operation that is needed most when no node is healthy. */
+    private static final String RESTORE = "restore";
+
     private static final String SAFE_VALUE = "[A-Za-z0-9,._-]*";
 
     private final PlanRun run;
@@ -273,7 +276,7 @@ public final class PlanMachine {
 
     private Optional<StepRun> beginOperation(StepRun step) {
         Optional<Node> node = step.instance() < 0
-                ? state.nodes().stream().filter(Node::healthy).findFirst()
+                ? state.anyNode(step.work().operation().equals(RESTORE))
                 : state.node(step.instance()).filter(Node::runs);
         return node.isEmpty()
                 ? delayed(step, (step.instance() < 0 ? "no instance is healthy" : "its node does not run") + waiting())

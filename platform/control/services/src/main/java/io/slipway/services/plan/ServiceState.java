@@ -150,4 +150,18 @@ public record ServiceState(
         }
         return all.stream().sorted().toList();
     }
+
+    /**
+     * The first healthy node.
+     *
+     * @param evenIfDown whether a node that only runs will do if none is healthy
+     */
+    public Optional<Node> anyNode(boolean evenIfDown) {
+        return nodes.stream()
+                .filter(Node::healthy)
+                .findFirst()
+                .or(() -> nodes.stream()
+                        .filter(node -> evenIfDown && node.runs() && node.lostSince() == null)
+                        .findFirst());
+    }
 }

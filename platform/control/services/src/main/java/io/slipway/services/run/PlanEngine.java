@@ -267,14 +267,12 @@ public final class PlanEngine {
     }
 
     /**
-     * Asks the first healthy node for a report.
+     * Asks the first healthy node for a report. Backups are also listed while none is healthy.
      *
      * @param query the parameters as in a URL
      */
     public CompletableFuture<Reply> report(ServiceState state, String name, String query) {
-        return state.nodes().stream()
-                .filter(ServiceState.Node::healthy)
-                .findFirst()
+        return state.anyNode(name.equals("backups"))
                 .map(node -> nodes.ask(node, "show-" + name, query))
                 .orElseGet(() -> CompletableFuture.completedFuture(new Reply.Unreachable("none is healthy")));
     }

@@ -252,4 +252,23 @@ class PlanMachineTest {
         assertThat(next(next(stuck, corrected).run(), corrected).requests())
                 .containsExactly(new Request.Kill("a2", false));
     }
+
+    @Test
+    void onlyARestoreBeginsWithoutAHealthyNode() {
+        ServiceState down = state(1, node(0, "a", false));
+        assertThat(Stream.of("restore", "backup").map(operation -> {
+                    String plans = "{'plans':{'p':{'phases':[{'name':'p','steps':[{'run':'" + operation
+                            + "','on':'one'}]}]}}}";
+                    ServiceSpec spec = ServiceSpec.of("/db", Map.of(ServiceSpec.LABEL, plans.replace('\'', '"')));
+                    return next(Planner.create("r", "p", spec, down, Map.of(), NOW), down)
+                            .run()
+                            .steps()
+                            .toList()
+                            .get(0)
+                            .state();
+                }))
+                .containsExactly(StepRun.State.STARTED, StepRun.State.PENDING);
+        assertThat(state(2, node(0, "a", false), node(1, "b", true)).anyNode(true))
+                .contains(node(1, "b", true));
+    }
 }
