@@ -29,6 +29,10 @@ record Postgres(Slipway slipway, String name) {
     private void deploy(Stream<String> command, String... options) {
         cli(Stream.concat(command, Stream.of(options).map(option -> "--set=" + option))
                 .toArray(String[]::new));
+        awaitDeployment();
+    }
+
+    void awaitDeployment() {
         await(
                 "its deployment",
                 () -> slipway.json("/v2/apps/" + name).at("/app/deployments").isEmpty());
@@ -96,5 +100,15 @@ record Postgres(Slipway slipway, String name) {
         String url = "postgresql://" + user + "@" + address + "/" + database + "?connect_timeout=30";
         return Commands.attempt(
                 List.of("psql", "-XAtqw", "-vON_ERROR_STOP=1", url), statements, Map.of("PGPASSWORD", password(user)));
+    }
+
+    /** Runs statements as the superuser. */
+    String admin(String statements) {
+        return attempt(address(), "admin", "postgres", statements).orFail().strip();
+    }
+
+    /** Runs a shell command in the task of a node. */
+    String inNode(int index, String script) {
+        return cli("app", "exec", name, "--instance=" + index, "--", "sh", "-c", script);
     }
 }

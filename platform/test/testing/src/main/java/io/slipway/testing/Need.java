@@ -48,6 +48,9 @@ public enum Need {
     POSTGRESQL(
             "PostgreSQL (apt-get install postgresql patroni python3-etcd etcd-server pgbackrest)",
             programs("patroni", "etcd", "pgbackrest") + " && ls /usr/lib/postgresql/*/bin/initdb"),
+    POSTGRESQL_18(
+            "PostgreSQL 18 (micromamba create -p /opt/postgresql-18 --override-channels -c conda-forge postgresql=18)",
+            programs("/opt/postgresql-18/bin/pg_upgrade")),
     PROMETHEUS("Prometheus (apt-get install prometheus)", programs("/usr/bin/prometheus", "promtool")),
     PYSPARK(
             "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",

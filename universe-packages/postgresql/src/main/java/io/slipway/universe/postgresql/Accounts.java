@@ -85,7 +85,10 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
     void provide(ClusterState state) {
         StringBuilder script = new StringBuilder(role(SHELL, "LOGIN SUPERUSER") + role(ADMIN, "LOGIN SUPERUSER"));
         script.append("ALTER ROLE " + SHELL + " PASSWORD " + Sql.text(sql.password()) + ";\n");
-        node.databases().forEach(database -> script.append(database(database)));
+        List<String> closed = sql.atPrimary(state, Sql.CLOSED);
+        node.databases().stream()
+                .filter(database -> !closed.contains(database))
+                .forEach(database -> script.append(database(database)));
         sql.atPrimary(state, script.toString());
         StringBuilder passwords = new StringBuilder(ALONE);
         for (User user : users(state)) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** pgBackRest, configured by variables. Each service has a repository below the location, with a stanza per history. */
 final class BackRest {
     private static final String S3 = "s3://";
+    private static final String CIPHER = "REPO1_CIPHER_TYPE";
     private static final String SECRET_KEY = "REPO1_S3_KEY_SECRET";
 
     private final NodeSettings node;
@@ -42,6 +43,11 @@ final class BackRest {
         options.put("REPO1_BUNDLE", "y");
         options.put("REPO1_RETENTION_FULL_TYPE", "time");
         options.put("REPO1_RETENTION_FULL", task.text("POSTGRESQL_BACKUP_KEEP_DAYS", "14"));
+        if (task.text("POSTGRESQL_BACKUP_ENCRYPTED", "false").equals("true")) {
+            options.put(CIPHER, "aes-256-cbc");
+            options.put(
+                    "REPO1_CIPHER_PASS", task.required("POSTGRESQL_BACKUP_KEY").strip());
+        }
         if (location.startsWith(S3)) {
             useBucket(task);
         }
@@ -84,9 +90,12 @@ final class BackRest {
     /** @param history empty for all */
     Map<String, String> variables(String service, String history, Path data) {
         Map<String, String> all = new HashMap<>(options);
+        // A repository cannot become encrypted later. No service has a name with an underscore.
+        String repository = options.containsKey(CIPHER) ? service + "/_encrypted" : service;
         all.put(
                 "REPO1_PATH",
-                Path.of("/", location.replaceFirst("^s3://[^/]*", ""), service).toString());
+                Path.of("/", location.replaceFirst("^s3://[^/]*", ""), repository)
+                        .toString());
         all.put("PG1_PATH", data.toString());
         if (!history.isEmpty()) {
             all.put("STANZA", history);

@@ -105,6 +105,7 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
         if (recent.isPresent()) {
             return recent.get();
         }
+        new Preflight(folders).requireBackRest(history);
         backRest.run(service, history.id(), folders.of(history), "stanza-create");
         sql.atPrimary(state, Sql.COMMIT_NOW);
         backRest.run(

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param leader the node with the lease of the primary; empty if none has it
  * @param synchronous the replicas that have all acknowledged commits
  * @param config Patroni's dynamic configuration
- * @param earlierLeader whether the history before a restore still has a primary
+ * @param earlier the histories before a restore in which Patroni could still promote a node, with their leaders
  */
 record ClusterState(
         History history,
@@ -20,7 +20,10 @@ record ClusterState(
         Map<String, Member> members,
         List<String> synchronous,
         Json config,
-        boolean earlierLeader) {
+        Map<String, String> earlier) {
+    /** The leader of an earlier history while it is being closed. */
+    static final String NOBODY = "nobody";
+
     /** Positions are up to two seconds old, so this has to be more than a busy primary writes in that time. */
     static final long MAX_LAG_BYTES = 256L << 20;
 
@@ -63,10 +66,21 @@ record ClusterState(
                     members,
                     NodeSettings.names(sync.get("sync_standby").text("")),
                     Json.parse(keys.getOrDefault(history.key("config"), "{}")),
-                    keys.keySet().stream()
-                            .anyMatch(
-                                    key -> key.matches("/service/\\w+/leader") && !key.equals(history.key("leader"))));
+                    earlier(keys, history));
         });
+    }
+
+    private static Map<String, String> earlier(Map<String, String> keys, History present) {
+        Map<String, String> open = new TreeMap<>();
+        keys.forEach((key, value) -> {
+            if (key.matches("/service/\\w+/config")
+                    && !key.equals(present.key("config"))
+                    && !Json.parse(value).get("pause").flag(false)) {
+                String id = key.split("/", -1)[2];
+                open.put(id, keys.getOrDefault(History.key(id, "leader"), ""));
+            }
+        });
+        return open;
     }
 
     private static Member member(String name, Json json) {

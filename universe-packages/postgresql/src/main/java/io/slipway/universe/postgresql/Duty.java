@@ -15,7 +15,19 @@ final class Duty {
         void run() throws IOException;
     }
 
+    /** One round, which returns what it waits for. */
+    interface Attempt {
+        Optional<String> run() throws IOException;
+    }
+
     static Duty start(String name, Duration pause, Work work) {
+        return attempt(name, pause, () -> {
+            work.run();
+            return Optional.empty();
+        });
+    }
+
+    static Duty attempt(String name, Duration pause, Attempt work) {
         Duty duty = new Duty();
         Daemons.start(name, () -> {
             while (true) {
@@ -26,20 +38,20 @@ final class Duty {
         return duty;
     }
 
-    private void round(String name, Work work) {
+    private void round(String name, Attempt work) {
+        Optional<String> reason;
         try {
-            work.run();
-            problem = Optional.empty();
+            reason = work.run();
         } catch (IOException | RuntimeException e) {
-            String reason = e instanceof IllegalStateException ? String.valueOf(e.getMessage()) : e.toString();
-            if (!problem.equals(Optional.of(reason))) {
-                System.err.println(name + ": " + reason);
-            }
-            problem = Optional.of(reason);
+            reason = Optional.of(e instanceof IllegalStateException ? String.valueOf(e.getMessage()) : e.toString());
         }
+        if (!problem.equals(reason)) {
+            reason.ifPresent(text -> System.err.println(name + ": " + text));
+        }
+        problem = reason;
     }
 
-    /** Why the last round has failed. */
+    /** Why the last round has failed or waits. */
     Optional<String> problem() {
         return problem;
     }

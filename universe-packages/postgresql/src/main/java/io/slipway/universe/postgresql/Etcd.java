@@ -68,19 +68,43 @@ record Etcd(Calls calls, String address) {
 
     /** Writes the value unless another node has changed the key. */
     boolean replace(String key, Optional<String> before, String value) {
-        Json unchanged = before.map(old -> pair(key, old).with("target", "VALUE"))
+        return putIf(List.of(unchanged(key, before)), pair(key, value));
+    }
+
+    /** Writes the value if all these keys have these values. */
+    boolean putIf(Map<String, String> expected, String key, String value) {
+        return putIf(
+                expected.entrySet().stream()
+                        .map(one -> unchanged(one.getKey(), Optional.of(one.getValue())))
+                        .toList(),
+                pair(key, value));
+    }
+
+    private boolean putIf(List<Json> conditions, Json pair) {
+        Json put = Json.object().with("request_put", pair);
+        return call(
+                        "kv/txn",
+                        Json.object().with("compare", Json.array(conditions)).with("success", Json.array(List.of(put))))
+                .get("succeeded")
+                .flag(false);
+    }
+
+    /** Like {@link #replace}, but the key disappears after this time. */
+    boolean lease(String key, Optional<String> before, String value, int seconds) {
+        Json id = call("lease/grant", Json.object().with("TTL", seconds)).get("ID");
+        return putIf(List.of(unchanged(key, before)), pair(key, value).with("lease", id));
+    }
+
+    void delete(String key) {
+        call("kv/deleterange", Json.object().with("key", encode(key)));
+    }
+
+    private static Json unchanged(String key, Optional<String> before) {
+        return before.map(old -> pair(key, old).with("target", "VALUE"))
                 .orElse(Json.object()
                         .with("key", encode(key))
                         .with("target", "CREATE")
                         .with("create_revision", 0));
-        Json put = Json.object().with("request_put", pair(key, value));
-        return call(
-                        "kv/txn",
-                        Json.object()
-                                .with("compare", Json.array(List.of(unchanged)))
-                                .with("success", Json.array(List.of(put))))
-                .get("succeeded")
-                .flag(false);
     }
 
     /** Sets fields of the JSON object at a key. */

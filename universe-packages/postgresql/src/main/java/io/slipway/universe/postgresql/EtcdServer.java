@@ -28,6 +28,7 @@ final class EtcdServer {
     private volatile Seat seat;
     private @Nullable Process process;
     private boolean closed;
+    private volatile boolean learners;
 
     /** What the node knows about its membership without a quorum. */
     record Seat(String cluster, String peerUrl, int voters) {}
@@ -59,7 +60,17 @@ final class EtcdServer {
         return process != null && process.isAlive();
     }
 
-    synchronized void remember(String cluster, int voters) throws IOException {
+    /** Whether etcd has no other member, not even a learner. */
+    boolean isAlone() {
+        return !learners && seat.voters == 1;
+    }
+
+    synchronized void remember(Etcd.Members members) throws IOException {
+        remember(members.cluster(), members.voters());
+        learners = members.all().size() > members.voters();
+    }
+
+    private void remember(String cluster, int voters) throws IOException {
         store(new Seat(cluster, peerUrl(node.self()), voters));
     }
 

@@ -11,6 +11,9 @@ import java.util.Set;
  * addresses, as after a suspension. Two founders would be two primaries, so all nodes have to answer. Pure.
  */
 final class Founding {
+    /** Begins the rank of a restored copy, which sorts below that of all live data. */
+    static final String COPY = "0 ";
+
     private Founding() {}
 
     /**
@@ -59,7 +62,9 @@ final class Founding {
         Report best = reports.stream()
                 .max(Comparator.comparing(Report::rank).thenComparing(one -> -one.index))
                 .orElseThrow();
-        long copies = reports.stream().filter(one -> !one.rank.isEmpty()).count();
+        long copies = reports.stream()
+                .filter(one -> !one.rank.isEmpty() && !one.rank.startsWith(COPY))
+                .count();
         if (copies > 0 && copies < best.voters && !(acceptLoss && best.index == self)) {
             return Optional.of(
                     "only " + copies + " of " + best.voters + " nodes have their data, and the others may have had"

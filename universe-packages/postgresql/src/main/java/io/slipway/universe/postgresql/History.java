@@ -1,9 +1,13 @@
 package io.slipway.universe.postgresql;
 
 import io.slipway.client.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Optional;
 
 /**
  * The life of the data from its creation or a restore until the next restore. Each history has its own folder on the
@@ -15,6 +19,7 @@ import java.time.format.DateTimeFormatter;
  */
 record History(String id, int version) {
     static final String KEY = "/history";
+    static final String FILE = "history.json";
 
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -24,7 +29,7 @@ record History(String id, int version) {
     }
 
     History next(Instant now, int nextVersion) {
-        Instant earliest = ID.parse(id, Instant::from).plusSeconds(1);
+        Instant earliest = began().plusSeconds(1);
         return first(now.isBefore(earliest) ? earliest : now, nextVersion);
     }
 
@@ -39,6 +44,20 @@ record History(String id, int version) {
 
     /** A key of Patroni. */
     String key(String name) {
+        return key(id, name);
+    }
+
+    static String key(String id, String name) {
         return "/service/" + id + "/" + name;
+    }
+
+    Instant began() {
+        return ID.parse(id, Instant::from);
+    }
+
+    /** Reads the file of a volume or of a copy. */
+    static Optional<History> in(Path folder) throws IOException {
+        Path file = folder.resolve(FILE);
+        return Files.exists(file) ? Optional.of(parse(Files.readString(file))) : Optional.empty();
     }
 }

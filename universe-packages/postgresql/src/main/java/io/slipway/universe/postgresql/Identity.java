@@ -36,7 +36,7 @@ record Identity(String password, SSLContext tls) {
             [node]
             extendedKeyUsage = serverAuth,clientAuth
             authorityKeyIdentifier = keyid
-            subjectAltName = %s,IP:%s,IP:127.0.0.1
+            subjectAltName = %s,IP:%s,IP:127.0.0.1,DNS:%s.marathon.l4lb.thisdcos.directory,DNS:%s
             """;
 
     /** The present folder must be that of the generated files. */
@@ -47,7 +47,9 @@ record Identity(String password, SSLContext tls) {
                 node.file("openssl.cnf"),
                 EXTENSIONS.formatted(
                         (host.matches("[0-9.]+") ? "IP:" : "DNS:") + host,
-                        InetAddress.getByName(host).getHostAddress()));
+                        InetAddress.getByName(host).getHostAddress(),
+                        node.service().replace("/", ""),
+                        node.service().replaceFirst(".*/", "")));
         Path copy = node.volume().resolve(COPY);
         if (!Files.exists(copy)) {
             openssl(
@@ -71,9 +73,12 @@ record Identity(String password, SSLContext tls) {
         return new Identity(shared.get("password").text(""), context(node));
     }
 
-    /** Stores the secret again if it was deleted: new nodes need it. */
+    /** Stores the secret again if it was deleted: new nodes need it. Clients get the certificate of the authority. */
     static void publish(NodeSettings node, ServiceSecrets secrets) throws IOException {
-        secrets.restoreInternal(Files.readString(node.volume().resolve(COPY)));
+        secrets.set("internal", Files.readString(node.volume().resolve(COPY)));
+        if (node.tls() != NodeSettings.Tls.OFF) {
+            secrets.set("authority", Files.readString(node.file(AUTHORITY)));
+        }
     }
 
     /** A node without data takes the identity that the service has at its next start. */

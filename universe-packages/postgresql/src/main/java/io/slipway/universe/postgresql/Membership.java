@@ -12,10 +12,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Keeps this node in the service's etcd: it joins, or founds one by the rule of {@link Founding}. Thread-safe. */
 final class Membership {
+    /** The field of the report {@code seat} that says whether the watchdog is set. Nodes of 0.2.0 lack it. */
+    static final String GUARDED = "guarded";
+
     private final NodeSettings node;
     private final EtcdServer server;
     private final Etcd local;
@@ -33,40 +35,36 @@ final class Membership {
         this.cluster = cluster;
     }
 
-    /**
-     * Takes the next step. A member with a quorum does not need the masters.
-     *
-     * @throws IllegalStateException with what it waits for
-     */
-    synchronized void keep() throws IOException {
+    /** Takes the next step, and returns what the node waits for. A member with a quorum does not need the masters. */
+    synchronized Optional<String> keep() throws IOException {
         if (left) {
-            return;
+            return Optional.empty();
         }
         server.keepRunning();
         Optional<Etcd.Members> own = server.isSeated() ? withQuorum(local, false) : Optional.empty();
         if (own.isPresent()) {
-            server.remember(own.get().cluster(), own.get().voters());
+            server.remember(own.get());
             acceptLoss = false;
-            return;
+            return Optional.empty();
         }
         App app = app();
         for (Instance peer : others(app)) {
             Optional<Etcd.Members> members = withQuorum(etcdOf(peer), true);
             if (members.isPresent()) {
-                join(etcdOf(peer), members.get(), app);
-                return;
+                join(peer, members.get(), app);
+                return Optional.empty();
             }
         }
         Optional<String> obstacle = whyNotFound(app, acceptLoss);
-        if (obstacle.isPresent()) {
-            throw new IllegalStateException("no quorum: " + obstacle.get());
+        if (obstacle.isEmpty()) {
+            server.found();
         }
-        server.found();
+        return obstacle.map(reason -> "no quorum: " + reason);
     }
 
     private Optional<String> whyNotFound(App app, boolean despiteLoss) {
         List<Founding.Report> reports = new ArrayList<>(List.of(report()));
-        others(app).forEach(peer -> reportOf(peer).ifPresent(reports::add));
+        others(app).forEach(peer -> reportOf(peer).map(Founding.Report::of).ifPresent(reports::add));
         return Founding.obstacle(
                 node.self().index(),
                 Math.max(app.instances(), app.tasks().size()),
@@ -96,36 +94,47 @@ final class Membership {
         }
     }
 
-    private void join(Etcd peer, Etcd.Members members, App app) throws IOException {
+    private void join(Instance other, Etcd.Members members, App app) throws IOException {
+        Etcd peer = etcdOf(other);
+        boolean guarded =
+                reportOf(other).map(seat -> seat.get(GUARDED).flag(true)).orElse(false);
         String url = EtcdServer.peerUrl(node.self());
-        Optional<Etcd.Member> self = members.at(url);
-        if (self.isPresent() && server.isSeated() && server.seat().cluster().equals(members.cluster())) {
-            self.filter(Etcd.Member::learner).ifPresent(peer::promote);
-            return;
+        switch (MembershipRules.towards(members, url, seatedIn(), guarded)) {
+            case WAIT -> {}
+            case PROMOTE -> members.at(url).ifPresent(peer::promote);
+            case JOIN -> {
+                server.erase();
+                List<String> present =
+                        others(app).stream().map(EtcdServer::peerUrl).toList();
+                members.inTheWayOf(node.name(), url, present).forEach(peer::remove);
+                server.join(peer.addLearner(url));
+            }
         }
-        server.erase();
-        List<String> present = others(app).stream().map(EtcdServer::peerUrl).toList();
-        members.inTheWayOf(node.name(), url, present).forEach(peer::remove);
-        server.join(peer.addLearner(url));
+    }
+
+    private String seatedIn() {
+        return server.isSeated() ? server.seat().cluster() : "";
     }
 
     Founding.Report report() {
         try {
-            String seatedIn = server.isSeated() ? server.seat().cluster() : "";
+            String rank = folders.rank();
             return new Founding.Report(
-                    node.self().index(), seatedIn, server.seat().voters(), folders.rank());
+                    node.self().index(),
+                    seatedIn(),
+                    server.seat().voters(),
+                    rank.isEmpty() ? new RestoredCopy(folders).rank() : rank);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Optional<Founding.Report> reportOf(Instance peer) {
+    private Optional<Json> reportOf(Instance peer) {
         try {
             Json answer = Json.parse(
                     local.calls().get("http://" + NodeSettings.addressOf(peer, "health") + "/questions/show-seat"));
             return answer.get("yes").flag(false)
-                    ? Optional.of(
-                            Founding.Report.of(Json.parse(answer.get("reason").text(""))))
+                    ? Optional.of(Json.parse(answer.get("reason").text("")))
                     : Optional.empty();
         } catch (IllegalStateException e) {
             return Optional.empty();
@@ -135,14 +144,9 @@ final class Membership {
     /** Removes members that were scaled in while they were down. */
     void prune(ClusterState state) {
         App app = app();
-        Set<String> wanted = new HashSet<>(state.members().keySet());
-        IntStream.range(0, app.instances()).forEach(index -> wanted.add(NodeSettings.nameOf(index)));
-        app.tasks().forEach(task -> wanted.add(NodeSettings.nameOf(task.instanceIndex())));
-        if (app.instances() > 0) {
-            local.members().all().stream()
-                    .filter(one -> !one.learner() && !wanted.contains(one.name()))
-                    .forEach(local::remove);
-        }
+        Set<String> alive = new HashSet<>(state.members().keySet());
+        app.tasks().forEach(task -> alive.add(NodeSettings.nameOf(task.instanceIndex())));
+        MembershipRules.surplus(local.members(), app.instances(), alive).forEach(local::remove);
     }
 
     /** Leaves etcd for good, through a node that stays. */
@@ -168,7 +172,7 @@ final class Membership {
         return new Etcd(local.calls(), NodeSettings.addressOf(peer, "etcd"));
     }
 
-    private App app() {
+    App app() {
         return cluster.apps().find(node.app()).orElseThrow(() -> new IllegalStateException("the app was removed"));
     }
 }

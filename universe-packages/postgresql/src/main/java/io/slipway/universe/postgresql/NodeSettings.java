@@ -31,7 +31,15 @@ record NodeSettings(
         List<String> capture,
         boolean synchronous,
         int leaseSeconds,
+        Tls tls,
         Map<String, String> parameters) {
+    /** Whether SQL connections can or must be encrypted. */
+    enum Tls {
+        OFF,
+        OFFERED,
+        REQUIRED
+    }
+
     private static final int LEASE_SECONDS = 20;
     private static final List<String> PORTS = List.of("sql", "health", "patroni", "etcd", "peer", "writes", "reads");
     private static final Pattern PARAMETER =
@@ -52,6 +60,7 @@ record NodeSettings(
                 capture,
                 task.text("POSTGRESQL_SYNCHRONOUS", "true").equals("true"),
                 task.number("POSTGRESQL_LEASE_SECONDS", LEASE_SECONDS, 10, 600),
+                Tls.valueOf(task.text("POSTGRESQL_TLS", "off").toUpperCase(Locale.ROOT)),
                 parameters(task.text("POSTGRESQL_PARAMETERS", "")));
         task.throwIfAny();
         return settings;

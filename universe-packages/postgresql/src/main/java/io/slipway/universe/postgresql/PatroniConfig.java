@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 
 /** Patroni's configuration: the file of one node, and the part in etcd that all share. Pure. */
 final class PatroniConfig {
-    private static final int LOOP_SECONDS = 2;
+    static final int LOOP_SECONDS = 2;
+
+    /** Patroni keeps the settings of {@code initdb} in this file. */
+    static final String BASE_FILE = "postgresql.base.conf";
 
     /** Patroni takes these only from etcd. */
     private static final Set<String> SHARED = Set.of(
@@ -35,13 +38,55 @@ final class PatroniConfig {
                 "wal_level", "logical",
                 "wal_retrieve_retry_interval", "1s",
                 "tcp_keepalives_idle", "60"));
+        if (node.tls() != NodeSettings.Tls.OFF) {
+            // The paths begin at the data, because each task may see the volume in another place.
+            all.putAll(Map.of(
+                    "ssl",
+                    "on",
+                    "ssl_cert_file",
+                    "../run/" + Identity.CERTIFICATE,
+                    "ssl_key_file",
+                    "../run/" + Identity.KEY));
+        }
         all.putAll(node.parameters());
         return all;
     }
 
     /** The parameters as a {@code postgresql.conf}. */
     static String serverFile(NodeSettings node) {
-        return parameters(node).entrySet().stream()
+        return lines(parameters(node));
+    }
+
+    /** The {@code postgresql.conf} that Patroni would write for a primary, so that it needs no restart. */
+    static String primaryFile(NodeSettings node, History history, Places places, boolean archive) {
+        Map<String, String> all = parameters(node);
+        all.putAll(ofTask(node, places, archive));
+        all.putAll(Map.of(
+                "listen_addresses",
+                node.self().host(),
+                "port",
+                Integer.toString(node.port("sql")),
+                "cluster_name",
+                history.id(),
+                "wal_log_hints",
+                "on"));
+        return "include '" + BASE_FILE + "'\n" + lines(all);
+    }
+
+    private static Map<String, String> ofTask(NodeSettings node, Places places, boolean archive) {
+        return Map.of(
+                "unix_socket_directories",
+                places.sockets.toString(),
+                "archive_timeout",
+                node.parameters().getOrDefault("archive_timeout", archive ? "60" : "0"),
+                "archive_mode",
+                archive ? "on" : "off",
+                "archive_command",
+                "pgbackrest archive-push %p");
+    }
+
+    private static String lines(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
                 .map(one -> one.getKey() + " = '"
                         + one.getValue().replace("\\", "\\\\").replace("'", "''") + "'\n")
                 .collect(Collectors.joining());
@@ -100,11 +145,9 @@ final class PatroniConfig {
         String certificate = node.file(Identity.CERTIFICATE).toString();
         String key = node.file(Identity.KEY).toString();
         Json login = Json.object().with("username", "postgres").with("password", password);
-        Json parameters = parameters(node, false)
-                .with("unix_socket_directories", places.sockets.toString())
-                .with("archive_timeout", node.parameters().getOrDefault("archive_timeout", archive ? "60" : "0"))
-                .with("archive_mode", archive ? "on" : "off")
-                .with("archive_command", "pgbackrest archive-push %p");
+        Map<String, Json> parameters = new TreeMap<>(parameters(node, false).fields());
+        ofTask(node, places, archive).forEach((name, value) -> parameters.put(name, Json.of(value)));
+        String host = node.tls() == NodeSettings.Tls.REQUIRED ? "hostssl" : "host";
         Json server = listening(node, "sql")
                 .with("bin_dir", places.server.toString())
                 .with("data_dir", places.data.toString())
@@ -118,9 +161,9 @@ final class PatroniConfig {
                         "pg_hba",
                         Json.texts(List.of(
                                 "local all,replication postgres trust",
-                                "host all all all scram-sha-256",
-                                "host replication postgres all scram-sha-256")))
-                .with("parameters", parameters);
+                                host + " all all all scram-sha-256",
+                                host + " replication postgres all scram-sha-256")))
+                .with("parameters", Json.object(parameters));
         Json client = Json.object()
                 .with("cacert", authority)
                 .with("certfile", certificate)

@@ -33,6 +33,9 @@ public final class PostgresNode {
     private final Upkeep upkeep;
     private final Backups backups;
     private final Restore restore;
+    private final Upgrade upgrade;
+    private final DataFolders folders;
+    private final Etcd etcd;
     private final Departure departure;
 
     private PostgresNode(Map<String, String> environment, Path sockets) throws IOException, GeneralSecurityException {
@@ -44,21 +47,25 @@ public final class PostgresNode {
         programs.requireAll(backRest.isOn());
         SlipwayClient cluster = new SlipwayClient(TaskConnection.of(environment));
         ServiceSecrets secrets = new ServiceSecrets(cluster.secrets(), node.service());
-        DataFolders folders = new DataFolders(node, programs);
+        folders = new DataFolders(node, programs);
+        new RestoredCopy(folders).claim();
         member = new EtcdServer(node, programs);
         if (!member.isSeated() && folders.last().isEmpty()) {
             Identity.forget(node);
         }
         Identity identity = Identity.obtain(node, programs, secrets);
-        Etcd etcd = new Etcd(Calls.with(identity.tls()), node.address("etcd"));
+        etcd = new Etcd(Calls.with(identity.tls()), node.address("etcd"));
         Sql sql = new Sql(programs, programs.server(), sockets, identity.password());
         membership = new Membership(node, member, etcd, folders, cluster);
         patroni = new Patroni(folders, etcd, sql, backRest);
-        role = new Role(folders, etcd, member, patroni, identity.password(), clock);
+        FirstData firstData = new FirstData(folders, etcd, sql, backRest.isOn(), clock);
+        role = new Role(folders, etcd, member, patroni, firstData, identity.password(), clock);
         accounts = new Accounts(node, sql, secrets);
         upkeep = new Upkeep(role, etcd, accounts, folders, membership, patroni);
         backups = new Backups(folders, role, etcd, backRest, sql, Schedule.read(task), clock);
-        restore = new Restore(folders, role, etcd, backRest, sql, upkeep, cluster, clock);
+        Arrival arrival = new Arrival(node, role, upkeep, cluster, clock);
+        restore = new Restore(folders, role, etcd, backRest, sql, arrival, clock);
+        upgrade = new Upgrade(folders, role, etcd, patroni, backRest, sql, arrival);
         departure = new Departure(folders, membership, patroni);
         task.throwIfAny();
     }
@@ -79,16 +86,20 @@ public final class PostgresNode {
     }
 
     private void start(Map<String, String> environment) throws IOException {
-        patroni.checkParameters();
+        Programs programs = folders.programs();
+        int version = folders.last().map(History::version).orElseGet(() -> programs.version(programs.server()));
+        new Preflight(folders).requireParameters(version, Optional.empty());
+        Files.writeString(node.file("postgresql.conf"), PatroniConfig.serverFile(node));
         node.shortLease().ifPresent(warning -> System.err.println("warning: " + warning));
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         GracefulShutdown.onSigterm(environment, node.app(), node.self().index(), departure);
         Duty.start("watchdog", ROUND.dividedBy(4), role::guard);
         List<Duty> duties = List.of(
-                Duty.start("membership", ROUND, membership::keep),
-                Duty.start("role", ROUND, role::follow),
-                Duty.start("upkeep", ROUND, upkeep::round));
+                Duty.attempt("membership", ROUND, membership::keep),
+                Duty.attempt("role", ROUND, role::follow),
+                Duty.attempt("upkeep", ROUND, upkeep::round));
         Duty.start("passwords", Passwords.EVERY, new Passwords(role, upkeep, accounts)::round);
+        Duty.start("copies", ROUND, new VolumeCopy(folders, role, accounts.sql())::round);
         Duty.start("backups", ROUND, () -> {
             if (upkeep.isReady()) {
                 backups.round();
@@ -101,7 +112,8 @@ public final class PostgresNode {
                         .findFirst()
                         .or(() -> Optional.of(progress()));
         Map<String, NodeOperation> all = new HashMap<>(operations());
-        all.putAll(questions(problem));
+        all.putAll(upgrades());
+        all.putAll(questions(problem, environment));
         all.putAll(reports());
         HealthServer server = HealthServer.start(node.self().host(), node.port("health"), problem);
         server.serve("/metrics", new Metrics(node, role, accounts.sql(), backups));
@@ -129,39 +141,56 @@ public final class PostgresNode {
 
     private Map<String, NodeOperation> operations() {
         return Map.of(
-                "backup", (values, progress) -> backups.order(values),
-                "delete-backups", (values, progress) -> backups.delete(values),
-                "restore", restore::run,
-                "switchover", (values, progress) -> patroni.switchover(role.fresh()) + " is the primary",
-                "recover", (values, progress) -> membership.recover(),
-                "user-set", (values, progress) -> accounts.set(role.fresh(), values),
-                "user-delete", (values, progress) -> accounts.delete(role.fresh(), values));
+                "backup",
+                (values, progress) -> backups.order(values),
+                "delete-backups",
+                (values, progress) -> backups.delete(values),
+                "restore",
+                restore::run,
+                "discard-copies",
+                (values, progress) -> new RestoredCopy(folders).discard(etcd),
+                "switchover",
+                (values, progress) -> patroni.switchover(role.fresh()) + " is the primary",
+                "recover",
+                (values, progress) -> membership.recover(),
+                "user-set",
+                (values, progress) -> accounts.set(role.fresh(), values),
+                "user-delete",
+                (values, progress) -> accounts.delete(role.fresh(), values));
     }
 
-    private Map<String, NodeOperation> questions(Supplier<Optional<String>> problem) {
+    private Map<String, NodeOperation> upgrades() {
+        return Map.of(
+                "upgrade-check",
+                (values, progress) -> upgrade.check(values),
+                "upgrade",
+                (values, progress) -> upgrade.convert(values),
+                "upgrade-wait",
+                (values, progress) -> upgrade.await(values));
+    }
+
+    private Optional<String> whyNeeded(Map<String, String> environment, String pending) {
+        if (!upkeep.isReady()) {
+            return Optional.empty();
+        }
+        ClusterState state = role.fresh();
+        Preflight.requireStart(environment, membership.app(), state.history());
+        return state.whyNeeded(node.name(), role.voters(), !pending.isEmpty());
+    }
+
+    private Map<String, NodeOperation> questions(Supplier<Optional<String>> problem, Map<String, String> environment) {
         return Map.of(
                 "may-stop",
-                        (values, progress) -> unless(
-                                upkeep.isReady()
-                                        ? role.fresh()
-                                                .whyNeeded(
-                                                        node.name(),
-                                                        role.voters(),
-                                                        !values.getOrDefault("pending", "")
-                                                                .isEmpty())
-                                        : Optional.empty()),
+                (values, progress) -> unless(whyNeeded(environment, values.getOrDefault("pending", ""))),
                 "in-sync",
-                        (values, progress) -> {
-                            String answer = unless(problem.get());
-                            upkeep.requireInSync(role.fresh());
-                            return answer;
-                        },
+                (values, progress) -> unless(problem.get().or(() -> upkeep.whyBehind(role.fresh()))),
                 "may-replace",
-                        (values, progress) -> unless(Optional.of(
-                                        role.fresh().requirePrimary().name())
+                (values, progress) ->
+                        unless(Optional.of(role.fresh().requirePrimary().name())
                                 .filter(NodeSettings.nameOf(Integer.parseInt(values.getOrDefault("node", "")))::equals)
                                 .map(name -> name + " is still the primary")),
-                "has-left", (values, progress) -> unless(departure.obstacle()));
+                "has-left",
+                (values, progress) -> unless(departure.obstacle()));
     }
 
     private static String unless(Optional<String> obstacle) {
@@ -179,7 +208,11 @@ public final class PostgresNode {
                 "show-warnings",
                 (values, progress) -> reports.warnings(),
                 "show-seat",
-                (values, progress) -> membership.report().json().toString(),
+                (values, progress) -> membership
+                        .report()
+                        .json()
+                        .with(Membership.GUARDED, role.isGuarded())
+                        .toString(),
                 "show-client",
                 (values, progress) -> accounts.client(role.fresh(), values).toString(),
                 "show-users",

@@ -153,6 +153,18 @@ final class Programs {
                         + ". The data is unchanged"));
     }
 
+    boolean has(int major) {
+        return servers().anyMatch(folder -> version(folder) == major);
+    }
+
+    /** The version of PostgreSQL that the option {@code node.programs} names first. */
+    Optional<Integer> chosenVersion() {
+        return own.stream()
+                .filter(folder -> Files.isExecutable(folder.resolve("postgres")))
+                .findFirst()
+                .map(this::version);
+    }
+
     int version(Path server) {
         return Integer.parseInt(run(server + "/postgres", "--version").replaceFirst("(?s)\\D*(\\d+).*", "$1"));
     }
@@ -160,6 +172,14 @@ final class Programs {
     /** A server gets its own session: the task's process group gets SIGTERM, but they have to stop in order. */
     Process start(List<String> command, Map<String, String> variables) throws IOException {
         return builder("setsid", command, variables).inheritIO().start();
+    }
+
+    /** Starts a server whose output goes to a file. */
+    Process start(List<String> command, Map<String, String> variables, Path log) throws IOException {
+        return builder("setsid", command, variables)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
     }
 
     private ProcessBuilder builder(String launcher, List<String> command, Map<String, String> variables) {

@@ -3,6 +3,7 @@ package io.slipway.universe.postgresql;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** What a node tells users about its service. */
@@ -13,9 +14,15 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
               AND last_failed_time > coalesce(last_archived_time, '-infinity');
             SELECT 'the slot ' || slot_name || ' has lost WAL; drop it, and let its reader take a new snapshot'
               FROM pg_replication_slots WHERE slot_type = 'logical' AND wal_status = 'lost';
-            SELECT 'the slot ' || slot_name || ' will soon lose WAL; start its reader, or empty postgresql.capture'
+            SELECT 'the slot ' || slot_name || ' will soon lose WAL; ' || CASE WHEN active
+                THEN 'its reader is slow or confirms nothing, as Debezium does without heartbeat.interval.ms'
+                ELSE 'start its reader, or empty postgresql.capture' END
               FROM pg_replication_slots WHERE slot_type = 'logical'
               AND safe_wal_size < pg_size_bytes(current_setting('max_slot_wal_keep_size')) / 2;
+            SELECT 'the database ' || datname || ' is partly dropped; drop it again, or restore a backup'
+              FROM pg_database WHERE datconnlimit = -2;
+            SELECT 'the database ' || datname || ' has pages with wrong checksums; restore a backup'
+              FROM pg_stat_database WHERE checksum_failures > 0 AND datname IS NOT NULL;
             SELECT 'data and WAL take ' || mb || ' of ' || :disk || ' MB; raise node.disk'
               FROM (SELECT round((sum(pg_database_size(oid))
               + (SELECT sum(size) FROM pg_ls_waldir())) / 1048576) mb FROM pg_database) used WHERE mb > 0.9 * :disk;
@@ -58,10 +65,31 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
         if (state.members().values().stream().anyMatch(ClusterState.Member::raisesShortLease)) {
             node.shortLease().ifPresent(all::add);
         }
+        all.addAll(decisions(state));
         String failure = backups.outcome().failure();
         if (backups.backRest().isOn() && !failure.isEmpty()) {
             all.add("the last backup has failed: " + failure);
         }
         return list("warnings", all.stream().map(Json::of));
+    }
+
+    /** The warnings about what waits for a person. */
+    private List<String> decisions(ClusterState state) {
+        String start = "slipway service " + node.service() + " plan start ";
+        List<String> all = new ArrayList<>();
+        int present = state.history().version();
+        sql.programs()
+                .chosenVersion()
+                .filter(chosen -> chosen > present)
+                .ifPresent(chosen -> all.add("node.programs has PostgreSQL " + chosen + ", but the data needs and runs "
+                        + present + "; run '" + start + "upgrade -p version=" + chosen + "'"));
+        Map<String, String> keys = backups.etcd().all();
+        state.members().keySet().stream()
+                .filter(name -> RestoredCopy.isUnused(keys, name))
+                .findFirst()
+                .ifPresent(name -> all.add("the restored volume of " + name
+                        + " is not used, because other nodes had live data. Go back to it with '" + start
+                        + "restore -p copy=true -p pod=" + name + "', or run '" + start + "discard-copies'"));
+        return all;
     }
 }

@@ -6,7 +6,6 @@ import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +25,21 @@ final class Role {
     private final Watchdog watchdog;
     private final Vacancy vacancy;
 
-    private volatile @Nullable ClusterState state;
-    private volatile long seenAt;
+    private final FirstData firstData;
+    private final Duration lease;
+    private final boolean startedAlone;
+    private volatile RoleRules.@Nullable Reading reading;
     private volatile boolean primary;
     private String shellAt = "";
 
-    Role(DataFolders folders, Etcd etcd, EtcdServer member, Patroni patroni, String password, Clock clock) {
+    Role(
+            DataFolders folders,
+            Etcd etcd,
+            EtcdServer member,
+            Patroni patroni,
+            FirstData firstData,
+            String password,
+            Clock clock) {
         this.node = folders.node();
         this.etcd = etcd;
         this.member = member;
@@ -39,6 +47,9 @@ final class Role {
         this.patroni = patroni;
         this.password = password;
         this.clock = clock;
+        this.firstData = firstData;
+        this.lease = Duration.ofSeconds(node.leaseSeconds());
+        this.startedAlone = member.seat().voters() <= 1;
         this.watchdog = new Watchdog(clock::nanoTime);
         this.vacancy = new Vacancy(clock::nanoTime);
         this.writes = new Gate(node, "writes");
@@ -47,9 +58,9 @@ final class Role {
 
     /** Empty if this node has been without a quorum for as long as a lease lasts. */
     Optional<ClusterState> state() {
-        return Optional.ofNullable(state)
-                .filter(any ->
-                        voters() == 1 || clock.nanoTime() - seenAt < TimeUnit.SECONDS.toNanos(node.leaseSeconds()));
+        return Optional.ofNullable(reading)
+                .filter(last -> last.isValid(clock.nanoTime(), voters(), lease))
+                .map(RoleRules.Reading::state);
     }
 
     /** Reads it now. */
@@ -60,6 +71,10 @@ final class Role {
 
     int voters() {
         return member.seat().voters();
+    }
+
+    boolean isGuarded() {
+        return watchdog.isArmed();
     }
 
     boolean isPrimary() {
@@ -75,14 +90,15 @@ final class Role {
         return state().filter(now -> folders.serves(now.history())).isPresent();
     }
 
-    void follow() throws IOException {
+    /** Returns what the node waits for. */
+    Optional<String> follow() throws IOException {
         ClusterState now;
         try {
             now = read();
         } finally {
             route();
         }
-        patroni.follow(now);
+        Optional<String> waiting = patroni.follow(now, startedAlone && voters() == 1);
         Json replication = PatroniConfig.replication(node.synchronous(), voters(), now);
         if (primary
                 && !now.config()
@@ -91,6 +107,7 @@ final class Role {
                         .containsAll(replication.fields().entrySet())) {
             etcd.merge(now.history().key("config"), replication);
         }
+        return waiting;
     }
 
     private ClusterState read() throws IOException {
@@ -98,22 +115,18 @@ final class Role {
         ClusterState now = ClusterState.of(etcd.all()).orElse(null);
         if (now == null) {
             patroni.stop(Duration.ZERO);
-            Optional<History> last = folders.last();
-            etcd.replace(
-                    History.KEY,
-                    Optional.empty(),
-                    (last.isPresent() ? last.get() : folders.create(clock.now(), password)).text());
+            etcd.replace(History.KEY, Optional.empty(), firstData.provide().text());
+            askedAt = clock.nanoTime();
             now = fresh();
         }
-        seenAt = askedAt;
-        state = now;
-        if (voters() > 1 && now.leader().equals(node.name())) {
+        reading = new RoleRules.Reading(now, askedAt);
+        History history = now.history();
+        boolean alone = member.isAlone();
+        watchdog.observe(reading, node.name(), alone, lease, this::isWritable);
+        if (!alone && now.leader().equals(node.name())) {
             long before = clock.nanoTime();
-            History history = now.history();
             etcd.timeToLive(history.key("leader"), node.name())
                     .ifPresent(left -> watchdog.renew(history, before, left));
-        } else if (voters() == 1 || !isWritable(now.history())) {
-            watchdog.disarm();
         }
         return now;
     }
@@ -123,18 +136,19 @@ final class Role {
         watchdog.expired().filter(this::isWritable).ifPresent(history -> {
             System.err.println(clock.now() + " the lease ends, and Patroni has not demoted the primary: stopping both");
             patroni.kill(history);
-            watchdog.disarm();
         });
     }
 
     private void route() throws IOException {
         ClusterState now = state().orElse(null);
-        boolean leads = now != null && now.leader().equals(node.name());
+        RoleRules.Routes routes = now == null
+                ? RoleRules.Routes.NONE
+                : RoleRules.routes(now, node.name(), folders.serves(now.history()), isWritable(now.history()));
         boolean was = primary;
-        primary = now != null && leads && isWritable(now.history());
-        vacancy.note(leads ? primary : now != null && now.primary().isPresent());
-        writes.set(primary);
-        reads.set(now != null && folders.serves(now.history()) && now.servesReads(node.name()));
+        primary = routes.writes();
+        vacancy.note(routes.hasPrimary());
+        writes.set(routes.writes());
+        reads.set(routes.reads());
         if (was != primary) {
             System.err.println(
                     clock.now() + " " + node.name() + (primary ? " is the primary" : " is no longer the primary"));

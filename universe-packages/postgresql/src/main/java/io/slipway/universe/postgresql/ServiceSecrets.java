@@ -39,9 +39,11 @@ record ServiceSecrets(Secrets store, String service) {
         return store.find(service + "/internal").orElseThrow();
     }
 
-    void restoreInternal(String value) {
-        if (!internal(value).equals(value)) {
-            store.change(service + "/internal", value);
+    void set(String name, String value) {
+        String path = service + "/" + name;
+        create(path, value);
+        if (!store.find(path).equals(Optional.of(value))) {
+            store.change(path, value);
         }
     }
 

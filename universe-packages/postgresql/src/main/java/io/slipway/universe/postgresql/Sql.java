@@ -20,6 +20,15 @@ record Sql(Programs programs, Path server, Path sockets, String password) {
     /** A recovery only knows that it has reached a time when it sees a later commit. Returns one row. */
     static final String COMMIT_NOW = "SET synchronous_commit = local; SELECT pg_current_xact_id();";
 
+    /** Lists the databases that a {@code DROP DATABASE} has begun to delete. */
+    static final String INVALID = "SELECT datname FROM pg_database WHERE datconnlimit = -2";
+
+    /** Lists the databases that take no connections. */
+    static final String CLOSED = INVALID + " OR NOT datallowconn";
+
+    /** Returns the bytes of all databases. */
+    static final String SIZE = "SELECT sum(pg_database_size(oid)) FROM pg_database";
+
     /** Returns the rows, with {@code |} between the columns. */
     List<String> at(String address, String statements) {
         int colon = address.lastIndexOf(':');

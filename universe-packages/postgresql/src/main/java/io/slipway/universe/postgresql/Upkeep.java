@@ -1,8 +1,8 @@
 package io.slipway.universe.postgresql;
 
-import io.slipway.client.json.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a started node ready for clients, and then tidies up regularly. One thread calls {@link #round}. */
@@ -38,35 +38,38 @@ final class Upkeep {
                 && role.state().filter(state -> state.history().equals(ready)).isPresent();
     }
 
-    void round() throws IOException {
+    /** Returns what the node waits for. */
+    Optional<String> round() throws IOException {
         ClusterState state = role.state().orElse(null);
         if (state == null || state.primary().isEmpty() || !role.serves()) {
-            return;
+            return Optional.empty();
         }
         if (++rounds % TIDY_EVERY == 0) {
             tidy(state);
         }
-        if (!state.history().equals(ready)) {
-            requireInSync(state);
-            provide(state);
-            requireSlots();
-            folders.delete(id -> id.compareTo(state.history().id()) < 0);
-            ready = state.history();
-        }
+        return state.history().equals(ready) ? Optional.empty() : prepare(state);
     }
 
-    /** @throws IllegalStateException with what this node lacks */
-    void requireInSync(ClusterState state) {
-        if (role.isPrimary()) {
-            return;
-        } else if (state.leader().equals(node.name())) {
-            throw new IllegalStateException("it is being promoted");
-        } else if (!state.replicas().contains(node.name()) || !streams(state)) {
-            throw new IllegalStateException("it is catching up with the primary");
-        } else if (state.isSynchronous()
-                && (!state.isStrict() || state.synchronous().isEmpty())) {
-            throw new IllegalStateException("no replica is synchronous yet");
+    private Optional<String> prepare(ClusterState state) throws IOException {
+        Optional<String> behind = whyBehind(state);
+        if (behind.isPresent()) {
+            return behind;
         }
+        provide(state);
+        Optional<String> slot = node.capture().isEmpty()
+                ? Optional.empty()
+                : UpkeepRules.missingSlot(node.capture(), sql.atPrimary(state, Sql.CLOSED), slots("true"));
+        if (slot.isEmpty()) {
+            folders.retire(state.history(), etcd.get(Restore.UNARCHIVED).orElse(""));
+            new RestoredCopy(folders).settle(etcd);
+            ready = state.history();
+        }
+        return slot.map(name -> "waiting for the slot " + name);
+    }
+
+    Optional<String> whyBehind(ClusterState state) {
+        return UpkeepRules.whyBehind(
+                state, node.name(), role.isPrimary(), state.replicas().contains(node.name()) && streams(state));
     }
 
     private boolean streams(ClusterState state) {
@@ -76,7 +79,7 @@ final class Upkeep {
 
     /** A slot comes after its publication, because pgoutput cannot decode WAL from before that. */
     private void provide(ClusterState state) throws IOException {
-        String wanted = state.history().id() + node.databases() + node.capture();
+        String wanted = state.history().id() + node.databases() + node.capture() + node.tls();
         if (!etcd.get(PROVIDED).orElse("").equals(wanted)) {
             Identity.publish(node, accounts.secrets());
             accounts.provide(state);
@@ -85,24 +88,14 @@ final class Upkeep {
         }
     }
 
-    private void requireSlots() {
-        for (String database : node.capture()) {
-            if (!slots("true").contains(database + Accounts.CAPTURE)) {
-                throw new IllegalStateException("waiting for the slot " + database + Accounts.CAPTURE);
-            }
-        }
-    }
-
     private List<String> slots(String condition) {
         return sql.at(node.address("sql"), "SELECT slot_name FROM pg_replication_slots WHERE " + condition);
     }
 
     private void tidy(ClusterState state) {
-        Json kept = role.fresh().config().get("slots");
-        for (String slot : slots("NOT active AND slot_name = database || " + Sql.text(Accounts.CAPTURE))) {
-            if (kept.isObject() && kept.get(slot).isMissing()) {
-                sql.at(node.address("sql"), "SELECT pg_drop_replication_slot(" + Sql.text(slot) + ")");
-            }
+        List<String> idle = slots("NOT active AND slot_name = database || " + Sql.text(Accounts.CAPTURE));
+        for (String slot : UpkeepRules.obsoleteSlots(role.fresh(), idle)) {
+            sql.at(node.address("sql"), "SELECT pg_drop_replication_slot(" + Sql.text(slot) + ")");
         }
         if (role.isPrimary() && state.members().size() < role.voters()) {
             membership.prune(state);

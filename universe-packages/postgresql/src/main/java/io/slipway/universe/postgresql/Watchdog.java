@@ -3,6 +3,7 @@ package io.slipway.universe.postgresql;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,29 @@ final class Watchdog {
 
     Watchdog(LongSupplier nanos) {
         this.nanos = nanos;
+    }
+
+    /**
+     * Takes note of the state in etcd. A node without the lease may get it at any moment, and be cut off before it learns
+     * of that, so its deadline is the earliest end of such a lease. The leader's deadline comes from {@link #renew}.
+     *
+     * @param alone whether etcd has no other member, not even a learner
+     * @param writable which data accepts writes now; its deadline stays
+     */
+    synchronized void observe(
+            RoleRules.Reading reading, String name, boolean alone, Duration lease, Predicate<History> writable) {
+        History present = reading.state().history();
+        if (alone) {
+            disarm();
+        } else if (!reading.state().leader().equals(name) && (guarded == null || !writable.test(guarded))) {
+            // A node that was alone may have gone on writing without a lease.
+            boolean overdue = guarded == null && writable.test(present);
+            renew(present, reading.askedAt(), overdue ? Duration.ZERO : lease.minusSeconds(PatroniConfig.LOOP_SECONDS));
+        }
+    }
+
+    synchronized boolean isArmed() {
+        return guarded != null;
     }
 
     /** @param askedAt a time before etcd said how much of the lease is left */

@@ -72,7 +72,8 @@ class CatalogTest {
     @Test
     void aRestoreLeavesRoomForTheRunningDatabase() {
         long size = CATALOG.target(Map.of("backup", "C"), NOW).base().dataBytes();
-        Restore.requireRoom(size, 1280L << 20);
-        assertThatThrownBy(() -> Restore.requireRoom(size, 1279L << 20)).hasMessageContaining("needs 1280 MB");
+        RestoreRules.requireRoom("the restore", size, 1280L << 20);
+        assertThatThrownBy(() -> RestoreRules.requireRoom("the restore", size, 1279L << 20))
+                .hasMessageContaining("needs 1280 MB");
     }
 }

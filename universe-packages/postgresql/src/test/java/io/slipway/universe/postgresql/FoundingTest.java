@@ -77,4 +77,15 @@ class FoundingTest {
                 .extracting(Etcd.Member::id)
                 .containsExactly("own name", "own address", "abandoned");
     }
+
+    @Test
+    void theLatestRestoredCopyFoundsButNeverStandsInForLiveData() {
+        Founding.Report earlier = new Founding.Report(0, "", 0, Founding.COPY + "2026 A");
+        Founding.Report later = new Founding.Report(1, "", 0, Founding.COPY + "2026 B");
+        assertThat(Founding.obstacle(1, 3, List.of(earlier, later, new Founding.Report(2, "", 0, "")), false, "db"))
+                .isEmpty();
+        assertThat(Founding.obstacle(2, 3, List.of(earlier, later, new Founding.Report(2, "c", 3, "2025")), false, "db")
+                        .orElseThrow())
+                .endsWith("recover -p pod=postgresql-2");
+    }
 }

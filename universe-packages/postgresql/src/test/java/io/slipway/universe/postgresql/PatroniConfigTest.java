@@ -24,6 +24,7 @@ class PatroniConfigTest {
                 List.of(),
                 true,
                 leaseSeconds,
+                NodeSettings.Tls.OFF,
                 NodeSettings.parameters(parameters));
     }
 
