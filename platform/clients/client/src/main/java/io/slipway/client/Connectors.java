@@ -49,6 +49,16 @@ public final class Connectors {
         api.send("PUT", path(name) + "/pause", Json.object());
     }
 
+    /** Ends its tasks until it is resumed. */
+    public void stop(String name) {
+        api.send("PUT", path(name) + "/stop", Json.object());
+    }
+
+    /** Lets a stopped connector forget how far it has come. */
+    public void deleteOffsets(String name) {
+        api.send("DELETE", path(name) + "/offsets", Json.MISSING);
+    }
+
     /** Lets a paused or stopped one continue. */
     public void resume(String name) {
         api.send("PUT", path(name) + "/resume", Json.object());

@@ -1,5 +1,6 @@
 package io.slipway.universe.kafkaconnect;
 
+import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
@@ -23,10 +24,12 @@ final class ClusterValues {
     private final SlipwayClient client;
     private final String name;
     private final Retry retry;
+    private final Reach reach;
     private final Map<String, String> last = new ConcurrentHashMap<>();
 
     /** @param name the id of the worker's app, without its first slash */
-    ClusterValues(SlipwayClient client, String name, Retry retry) {
+    ClusterValues(SlipwayClient client, String name, Retry retry, Reach reach) {
+        this.reach = reach;
         this.client = client;
         this.name = name;
         this.retry = retry;
@@ -36,7 +39,8 @@ final class ClusterValues {
         return new ClusterValues(
                 new SlipwayClient(TaskConnection.of(withAccount(environment))),
                 WorkerSettings.of(environment).name(),
-                Retry.every(Duration.ofSeconds(1)).within(Clock.system(), Duration.ofSeconds(20)));
+                Retry.every(Duration.ofSeconds(1)).within(Clock.system(), Duration.ofSeconds(20)),
+                Reach.NETWORK);
     }
 
     /** With logins but without TLS, tasks have no token of their own. */
@@ -82,30 +86,52 @@ final class ClusterValues {
 
     /**
      * @param path an app and the name of its port, such as {@code shop/db/sql}
-     * @param part "host" or "port" of its only node, or else of its virtual IP; or all "addresses"
+     * @param part "host" or "port" of its {@link #address}, or all "addresses"
      */
     String endpoint(String path, String part) {
-        int slash = path.lastIndexOf('/');
-        if (slash < 1 || !part.matches("host|port|addresses")) {
+        if (path.lastIndexOf('/') < 1 || !part.matches("host|port|addresses")) {
             throw new IllegalStateException("'" + path + ":" + part
                     + "' is no endpoint; expected APP/PORT:host, :port or :addresses, such as postgresql/sql:host");
         }
-        String app = path.substring(0, slash);
-        return read("the " + part + " of " + path, () -> {
-            Json endpoint = client.service(app).endpoint(path.substring(slash + 1));
+        if (part.equals("addresses")) {
+            return read(
+                    "the addresses of " + path,
+                    () -> String.join(",", running(path).get("address").texts()));
+        }
+        String one = address(path);
+        return part.equals("host") ? one.substring(0, one.lastIndexOf(':')) : one.substring(one.lastIndexOf(':') + 1);
+    }
+
+    /** The only node of the app, or else its virtual IP. Without the cluster's DNS, it is the node behind that. */
+    String address(String path) {
+        String what = "the address of " + path;
+        return read(what, () -> {
+            Json endpoint = running(path);
             List<String> addresses = endpoint.get("address").texts();
-            if (addresses.isEmpty()) {
-                throw new IllegalStateException("no node of " + app + " runs; see 'slipway app status " + app + "'");
-            }
-            String one = client.apps().get(app).instances() == 1
-                    ? addresses.get(0)
-                    : endpoint.get("vip").text(addresses.get(0));
-            return switch (part) {
-                case "host" -> one.substring(0, one.lastIndexOf(':'));
-                case "port" -> one.substring(one.lastIndexOf(':') + 1);
-                default -> String.join(",", addresses);
-            };
+            App app = client.apps().get(appOf(path));
+            String before = Optional.ofNullable(last.get(what))
+                    .filter(addresses::contains)
+                    .orElse(addresses.get(0));
+            return app.instances() == 1
+                    ? before
+                    : endpoint.get("vip")
+                            .text()
+                            .flatMap(vip -> reach.of(vip, app, addresses))
+                            .orElse(before);
         });
+    }
+
+    private Json running(String path) {
+        String app = appOf(path);
+        Json endpoint = client.service(app).endpoint(path.substring(app.length() + 1));
+        if (endpoint.get("address").texts().isEmpty()) {
+            throw new IllegalStateException("no node of " + app + " runs; see 'slipway app status " + app + "'");
+        }
+        return endpoint;
+    }
+
+    private static String appOf(String path) {
+        return path.substring(0, path.lastIndexOf('/'));
     }
 
     private String read(String what, Supplier<String> source) {

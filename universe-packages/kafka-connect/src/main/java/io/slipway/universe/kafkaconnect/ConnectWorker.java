@@ -47,9 +47,11 @@ public final class ConnectWorker {
 
     private static Map<String, String> prepare(Map<String, String> environment) throws IOException {
         WorkerSettings worker = WorkerSettings.of(environment);
-        String proof = DoorProof.of(ClusterValues.ofTask(environment).restKey());
+        ClusterValues values = ClusterValues.ofTask(environment);
+        String proof = DoorProof.of(values.restKey());
         String brokers = worker.servers().isEmpty() ? brokers(worker, environment) : worker.servers();
         WorkerProbe probe = WorkerProbe.of(worker, proof);
+        EndpointWatch.start(probe, values);
         HealthServer health = HealthServer.start(worker.host(), worker.healthPort(), probe::problem);
         OperationServer.serve(
                 health,

@@ -3,6 +3,7 @@ package io.slipway.universe.kafkaconnect;
 import io.slipway.client.json.Json;
 import io.slipway.http.DoorProof;
 import io.slipway.runtime.time.Clock;
+import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
@@ -50,7 +51,10 @@ public final class RestGuard implements ConnectRestExtension, ContainerRequestFi
     public void register(ConnectRestExtensionContext context) {
         PROVIDERS.setLevel(Level.SEVERE);
         context.configurable().register(this);
-        WorkerProbe probe = WorkerProbe.of(WorkerSettings.of(System.getenv()), proof);
+        WorkerSettings worker = WorkerSettings.of(System.getenv());
+        // It comes after this guard, so that no stranger's request is read.
+        context.configurable().register(new HeartbeatDefaults(worker.group()), Priorities.USER + 1);
+        WorkerProbe probe = WorkerProbe.of(worker, proof);
         context.configurable().register(new StatusResource(probe, new RetryLog(Path.of(""), Clock.system())));
     }
 

@@ -10,6 +10,8 @@ import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.RecentTransports;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,13 +88,26 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
         }
     }
 
+    Json settingsAndStatus() {
+        return get(own, "/connectors?expand=status&expand=info", OWN_SECONDS);
+    }
+
+    void restart(String connector) {
+        String name = URLEncoder.encode(connector, StandardCharsets.UTF_8).replace("+", "%20");
+        send(own, HttpRequest.json("POST", "/connectors/" + name + "/restart?includeTasks=true", "{}"), OWN_SECONDS);
+    }
+
     private Json get(URI worker, String path, int seconds) {
+        return send(worker, HttpRequest.get(path), seconds);
+    }
+
+    private Json send(URI worker, HttpRequest request, int seconds) {
         try {
             HttpResponse.Full answer = network.apply(worker)
-                    .send(HttpRequest.get(path).withHeaders(Headers.of(DoorProof.FIELD, proof)))
+                    .send(request.withHeaders(Headers.of(DoorProof.FIELD, proof)))
                     .orTimeout(seconds, TimeUnit.SECONDS)
                     .join();
-            if (answer.status() != 200) {
+            if (answer.status() / 100 != 2) {
                 throw new IllegalStateException("the worker answers " + answer.status() + ": " + answer.text());
             }
             return Json.parse(answer.body());

@@ -57,7 +57,7 @@ record WorkerSettings(
      * @param proof what {@link RestGuard} demands
      */
     Map<String, String> properties(String brokers, String proof, Map<String, String> ofPlugins) {
-        String group = name().replace('/', '.');
+        String group = group();
         Map<String, String> all = new TreeMap<>(ofPlugins);
         Map<String, String> ofClients = lines(client);
         ofClients.put("bootstrap.servers", brokers);
@@ -90,6 +90,10 @@ record WorkerSettings(
         all.put("connect.protocol", "sessioned");
         all.remove("admin.listeners");
         return all;
+    }
+
+    String group() {
+        return name().replace('/', '.');
     }
 
     private static Map<String, String> lines(String text) {

@@ -14,12 +14,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterValuesTest {
     private int status = 200;
+    private int openGate;
     private String body = "{'value':'first'}";
     private final ClusterValues values = new ClusterValues(
             new SlipwayClient(new LoopbackTransport(
                     request -> CompletableFuture.completedStage(HttpResponse.json(status, body.replace('\'', '"'))))),
             "shop/connect",
-            Retry.NEVER);
+            Retry.NEVER,
+            new Reach("db"::equals, (host, port) -> port == openGate));
 
     @Test
     void aSecretOutlastsTheMastersButNotItsRemoval() {
@@ -45,5 +47,18 @@ class ClusterValuesTest {
         body = "{'address':['a:1'],'vip':'db:5432','app':{'instances':3}}";
         assertThat(values.endpoint("shop/db/sql", "port")).isEqualTo("5432");
         assertThatThrownBy(() -> values.endpoint("db", "host")).hasMessageContaining("expected APP/PORT:host");
+    }
+
+    @Test
+    void withoutDnsTheOpenGateShowsThePrimary() {
+        body =
+                "{'address':['a:1','a:3'],'vip':'unknown:5432','app':{'instances':3,'portDefinitions':[{},{'labels':{'SLIPWAY_VIP_GATE':'5432'}}],"
+                        + "'tasks':[{'host':'a','ports':[1,2]},{'host':'a','ports':[3,4]}]}}";
+        openGate = 4;
+        assertThat(values.address("db/sql")).isEqualTo("a:3");
+        openGate = 0;
+        assertThat(values.address("db/sql")).as("during a failover").isEqualTo("a:3");
+        openGate = 2;
+        assertThat(values.address("db/sql")).isEqualTo("a:1");
     }
 }

@@ -73,8 +73,12 @@ abstract class ConnectorCall extends PartCall {
     }
 
     final String failure(Connector connector) {
-        return "the connector " + connector.name() + " has failed:\n  " + String.join("\n  ", connector.causes())
-                + "\nCorrect that, then run '" + command("restart " + connector.name()) + "'.";
+        String causes = String.join("\n  ", connector.causes());
+        String remedy = causes.contains("no longer available on the server")
+                ? "Its source was restored or has dropped changes. For a new snapshot, run '" + command("reset ")
+                : "Correct that, then run '" + command("restart ");
+        return "the connector " + connector.name() + " has failed:\n  " + causes + "\n" + remedy + connector.name()
+                + "'.";
     }
 
     final void show(List<Connector> connectors) {

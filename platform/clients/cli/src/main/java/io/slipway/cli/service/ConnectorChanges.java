@@ -178,6 +178,43 @@ final class ConnectorChanges {
     }
 
     @Command(
+            name = "reset",
+            customSynopsis = "slipway service SERVICE connector reset [OPTIONS] CONNECTOR",
+            description = "Deletes the offsets of a connector, so that it copies everything again."
+                    + " Debezium takes a new snapshot.",
+            footer = {"%nExamples:", "  slipway service kafka-connect connector reset orders"})
+    static final class Reset extends Change {
+        @Mixin
+        private Consent consent = new Consent();
+
+        Reset(Context context) {
+            super(context, "RUNNING");
+        }
+
+        @Override
+        void apply(Connectors connectors, String name) {
+            consent.require(
+                    context(), () -> "Let the connector " + name + " copy everything again?", "nothing was changed");
+            connectors.stop(name);
+            // A task stores its offsets once more when it ends.
+            new Poller(context())
+                    .until(
+                            "the connector " + name,
+                            Change.LIMIT,
+                            () -> {
+                                Connector now = status(connectors, name);
+                                return new Poller.Status(
+                                        now.state().equals("STOPPED")
+                                                && now.tasks().isEmpty(),
+                                        "stopping the connector " + name);
+                            },
+                            () -> "It still has its offsets; repeat the command.");
+            connectors.deleteOffsets(name);
+            connectors.resume(name);
+        }
+    }
+
+    @Command(
             name = "delete",
             customSynopsis = "slipway service SERVICE connector delete [OPTIONS] CONNECTOR",
             description = "Deletes a connector. Its topics and offsets stay.",

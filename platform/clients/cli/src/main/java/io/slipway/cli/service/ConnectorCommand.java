@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             ConnectorChanges.Restart.class,
             ConnectorChanges.Pause.class,
             ConnectorChanges.Resume.class,
+            ConnectorChanges.Reset.class,
             ConnectorChanges.Delete.class,
             ConnectorReports.Plugins.class
         },
