@@ -19,6 +19,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.render.Rendering;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -252,5 +253,24 @@ class PackageSourcesTest {
                 .singleElement()
                 .asString()
                 .contains(field);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void newReleasesAskToBeConfined(PackageSource source) throws IOException {
+        String released = Files.readString(Checkout.path("universe-packages/released.sha256"));
+        if (!released.contains("/" + source.name() + "/" + source.folder().getFileName() + "/package.json")) {
+            assertThat(accepted(source.render(null)))
+                    .allSatisfy(app -> assertThat(app.labels()).containsKey("SLIPWAY_CONFINED"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', 1", "a, '', 2", "'', c, 2", "a, c, 3"})
+    void postgresqlTakesItsKeyBesideOtherSecrets(String account, String credentials, int secrets) throws IOException {
+        String options = "{'service':{'account-token':'" + account + "'},'backup':{'key':'k','credentials':'"
+                + credentials + "'}}";
+        assertThat(PackageSource.named("postgresql").render(options).path("secrets"))
+                .hasSize(secrets);
     }
 }

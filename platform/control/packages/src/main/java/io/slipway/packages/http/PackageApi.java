@@ -277,9 +277,10 @@ final class PackageApi {
      *
      * @param addresses the SHA-256 of the files in imported bundles, by their original URL
      */
-    private record Requested(Catalog.Entry entry, Map<String, String> addresses) {
+    private record Requested(Catalog catalog, Catalog.Entry entry, Map<String, String> addresses) {
         ObjectNode render(InstallRequest request, Caller caller) {
-            ObjectNode given = DcosOptions.translate(entry.definition(), request.options());
+            ObjectNode given = DcosOptions.translate(
+                    entry.definition(), catalog.releases(entry.stored().name()), request.options());
             ObjectNode resolved = OptionsSchema.resolve(entry.definition(), given);
             entry.definition()
                     .config()
@@ -295,6 +296,6 @@ final class PackageApi {
         return repositories
                 .catalog()
                 .thenApply(catalog -> new Requested(
-                        catalog.get(request.packageName(), request.packageVersion()), catalog.addresses()));
+                        catalog, catalog.get(request.packageName(), request.packageVersion()), catalog.addresses()));
     }
 }

@@ -98,10 +98,7 @@ final class ServiceApi {
         ResourceUrls urls = ResourceUrls.of(http);
         return services.get(Caller.of(http), request.appId())
                 .thenCombine(repositories.catalog(), (installed, catalog) -> plan(installed, catalog, request))
-                .thenComposeAsync(
-                        plan -> execute(
-                                Caller.of(http), plan, DcosOptions.translate(plan.current, request.options()), urls),
-                        worker);
+                .thenComposeAsync(plan -> execute(Caller.of(http), plan, plan.sent, urls), worker);
     }
 
     private record Plan(
@@ -111,11 +108,13 @@ final class ServiceApi {
             String sourceUri,
             ObjectNode options,
             boolean replace,
-            Map<String, String> addresses) {}
+            Map<String, String> addresses,
+            @Nullable ObjectNode sent) {}
 
     private static Plan plan(Installed installed, Catalog catalog, ServiceUpdateRequest request) {
         PackageDefinition current = current(installed, catalog);
-        ObjectNode options = options(installed, request.replace(), DcosOptions.translate(current, request.options()));
+        ObjectNode sent = DcosOptions.translate(current, catalog.releases(current.name()), request.options());
+        ObjectNode options = options(installed, request.replace(), sent);
         String version = request.packageVersion();
         boolean same = current.version().equals(version);
         if (version == null || (same && catalog.find(current.name(), version).isEmpty())) {
@@ -126,7 +125,8 @@ final class ServiceApi {
                     installed.sourceUri(),
                     options,
                     request.replace(),
-                    catalog.addresses());
+                    catalog.addresses(),
+                    sent);
         }
         Catalog.Entry target = catalog.get(current.name(), version);
         if (!same
@@ -147,7 +147,8 @@ final class ServiceApi {
                 target.source().uri(),
                 KeptDefaults.add(current, target.definition(), options),
                 request.replace(),
-                catalog.addresses());
+                catalog.addresses(),
+                sent);
     }
 
     private static ObjectNode options(Installed installed, boolean replace, @Nullable ObjectNode sent) {

@@ -27,6 +27,7 @@ public final class OptionsSchema {
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(KeptDefaults.KEYWORD))
+            .keyword(new NonValidationKeyword(DcosOptions.KEYWORD))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
             .build();

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,5 +157,10 @@ public record Catalog(
             pattern.append(pattern.isEmpty() ? "" : ".*").append(Pattern.quote(literal));
         }
         return Pattern.compile(pattern.toString(), Pattern.DOTALL).asMatchPredicate();
+    }
+
+    /** The definitions of its {@link #versions}, each of which is only read when it is used. */
+    public Stream<PackageDefinition> releases(String name) {
+        return versions(name).stream().map(Entry::definition);
     }
 }

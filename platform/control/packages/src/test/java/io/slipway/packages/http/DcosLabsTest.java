@@ -63,4 +63,10 @@ class DcosLabsTest {
             assertThat(marathon.apps.toString()).as(answer).contains("\"mem\":" + mem);
         }
     }
+
+    @Test
+    void anEarlierReleaseTakesTheRulesOfTheNewest() {
+        String answer = install("kafka", "{'brokers':{'count':3}},'packageVersion':'4.3.1-0.2.0'");
+        assertThat(marathon.apps.toString()).as(answer).contains("\"instances\":3");
+    }
 }
