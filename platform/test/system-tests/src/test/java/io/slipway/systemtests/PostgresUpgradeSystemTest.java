@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -32,6 +33,9 @@ class PostgresUpgradeSystemTest {
                     "--set=node.programs=/usr/lib/postgresql/15/bin:/opt/postgresql-18/bin");
             db.awaitDeployment();
             db.sql("app", "CREATE TABLE t AS SELECT 1 n; CREATE TABLE odd (p regproc)");
+            if (nodes == 1) {
+                removeChecksums(db, folder);
+            }
             String password = db.password("app");
             db.cli(
                     "package",
@@ -48,6 +52,7 @@ class PostgresUpgradeSystemTest {
             assertThat(db.sql("app", "DROP TABLE odd; SELECT pg_postmaster_start_time()"))
                     .isEqualTo(started);
 
+            aLateFailureBringsTheOldDataBack(db);
             plans.run("upgrade", "version=18");
             assertThat(db.sql("app", "INSERT INTO t VALUES (2); SHOW data_checksums; SHOW server_version"))
                     .startsWith("on\n18");
@@ -56,5 +61,33 @@ class PostgresUpgradeSystemTest {
             assertThat(db.password("app")).isEqualTo(password);
             db.await("no warnings", () -> db.show("warnings").isEmpty());
         }
+    }
+
+    /** The program of 0.2.0 created data without them. */
+    private static void removeChecksums(Postgres db, Path folder) {
+        db.cli("app", "scale", "postgresql", "0", "--wait");
+        Commands.run(
+                "find",
+                folder.toString(),
+                "-name",
+                "pg-2*",
+                "-exec",
+                "/usr/lib/postgresql/15/bin/pg_checksums",
+                "--disable",
+                "{}",
+                "+");
+        db.cli("app", "scale", "postgresql", "1", "--wait");
+        assertThat(db.sql("app", "SHOW data_checksums")).isEqualTo("off");
+    }
+
+    /** The check does not notice a view of a column that the new version lacks. */
+    private static void aLateFailureBringsTheOldDataBack(Postgres db) {
+        db.sql("app", "CREATE VIEW old AS SELECT checkpoints_timed FROM pg_stat_bgwriter");
+        assertThat(new PostgresBackups(db).refused("upgrade", "version=18"))
+                .contains("nothing was changed", "checkpoints_timed");
+        db.await(
+                "the old primary",
+                () -> db.sql("app", "DROP VIEW IF EXISTS old; SHOW server_version")
+                        .startsWith("15"));
     }
 }

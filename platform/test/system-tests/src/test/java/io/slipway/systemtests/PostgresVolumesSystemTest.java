@@ -77,7 +77,7 @@ class PostgresVolumesSystemTest {
         db.inNode(index, label("BEFORE"));
         new TypedCommands(folder, Map.of("SLIPWAY_URL", db.slipway().url()))
                 .run("slipway app exec db --instance " + index + " -- tar -czf - -C data " + label("ONLY") + " >"
-                        + name);
+                        + folder.resolve(name));
         db.inNode(index, label("AFTER"));
         db.inNode(index, "test ! -e data/copy");
     }

@@ -99,7 +99,8 @@ record Preflight(DataFolders folders) {
 
     private void inScratch(Optional<History> data, Consumer<Path> check) {
         try {
-            Path scratch = Files.createTempDirectory(folders.node().file(""), "trial");
+            // The folder is beside the data, so that relative paths in parameters lead to the same files.
+            Path scratch = Files.createTempDirectory(folders.node().volume(), "trial");
             try {
                 Files.writeString(scratch.resolve("postgresql.conf"), PatroniConfig.serverFile(folders.node()));
                 Files.createFile(scratch.resolve("postgresql.auto.conf"));

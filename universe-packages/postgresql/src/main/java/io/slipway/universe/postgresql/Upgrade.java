@@ -3,6 +3,7 @@ package io.slipway.universe.postgresql;
 import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -170,9 +171,12 @@ record Upgrade(
     private static String findings(Path output) throws IOException {
         StringBuilder text = new StringBuilder();
         for (Path file : Files.exists(output) ? FileTree.deepestFirst(output) : List.<Path>of()) {
-            if (file.toString().endsWith(".txt")) {
-                try (Stream<String> lines = Files.lines(file)) {
-                    lines.limit(REPORT_LINES).forEach(line -> text.append(' ').append(line.strip()));
+            boolean list = file.toString().endsWith(".txt");
+            if (list || file.toString().endsWith(".log")) {
+                try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                    lines.filter(line -> list || line.matches("pg_(restore|dump): (error|from TOC).*"))
+                            .limit(REPORT_LINES)
+                            .forEach(line -> text.append(' ').append(line.strip()));
                 }
             }
         }
