@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Adds a heartbeat to the settings of Debezium's connector for PostgreSQL when these are stored. Without one it confirms
+ * Adds a heartbeat to the settings of Debezium's connector for PostgreSQL as they are stored. Without one it confirms
  * nothing while its tables are quiet, and loses its slot. Thread-safe.
  */
 final class HeartbeatDefaults implements ContainerRequestFilter {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The three phases of the plan {@code upgrade}, each of which runs on all nodes. The primary copies its data with {@code
+ * The three phases of the plan {@code upgrade}, which run on all nodes. The primary copies its data with {@code
  * pg_upgrade} into a new {@link History}. Until the switch the old data stays usable, so a failure changes nothing.
  */
 record Upgrade(

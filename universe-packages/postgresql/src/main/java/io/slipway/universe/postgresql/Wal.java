@@ -18,7 +18,7 @@ final class Wal {
     private Wal() {}
 
     /**
-     * The archive takes a whole file each minute, and a slot may keep a quarter of the disk. So a small disk needs small
+     * The archive takes a whole file each minute, and a slot may keep a quarter of the disk. A small disk needs small
      * files if a reader is to be away for a night.
      */
     static int segmentMb(int diskMb, boolean captured) {

@@ -22,7 +22,7 @@ final class Watchdog {
     }
 
     /**
-     * Takes note of the state in etcd. A node without the lease may get it at any moment, and be cut off before it learns
+     * Takes note of the state in etcd. A node without the lease may get it any time, and be cut off before it learns
      * of that, so its deadline is the earliest end of such a lease. The leader's deadline comes from {@link #renew}.
      *
      * @param alone whether etcd has no other member, not even a learner
