@@ -208,15 +208,16 @@ public final class Components {
     private static Started backups(Wiring.Context context) {
         Foundation base = context.base();
         String name = base.clusterName();
-        return new BackupWiring(context.shared().volumeBackups()).start(
-                onSharedLoop(base),
-                base.log(),
-                new ScheduledBackups.Cluster(
-                        name,
-                        base.config().master().hostname(),
-                        base.raft()::backup,
-                        base.leadership()::recordBackup,
-                        Optional.of(context.shared().epochs())));
+        return new BackupWiring(context.shared().volumeBackups())
+                .start(
+                        onSharedLoop(base),
+                        base.log(),
+                        new ScheduledBackups.Cluster(
+                                name,
+                                base.config().master().hostname(),
+                                base.raft()::backup,
+                                base.leadership()::recordBackup,
+                                Optional.of(context.shared().epochs())));
     }
 
     private static HttpHandler format(Wiring.Context context) {

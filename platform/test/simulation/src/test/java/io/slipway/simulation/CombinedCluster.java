@@ -14,6 +14,7 @@ import io.slipway.jobs.JobsConfig;
 import io.slipway.jobs.http.JobsApi;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.ReplicatedLog;
+import io.slipway.resources.Attributes;
 import io.slipway.routing.ServiceAccess;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.runtime.component.ComponentContext;
@@ -74,7 +75,7 @@ final class CombinedCluster {
         world.masters().nodes().forEach(node -> restart(node, (context, log, marathon, scheduler) -> {}));
         Stream.of(WEB, DB, POD).forEach(app -> world.masters().killBudget().allow(app.toString(), 1_000));
         world.setEventsPerCheck(50);
-        world.addAgents(4, "cpus:6;mem:4096;disk:1000;ports:[31000-31999]");
+        world.addAgents(4, "cpus:6;mem:4096;disk:1000;ports:[31000-31999]", Attributes.parse("named-volumes:yes"));
         world.until(
                 "a master leads, and has all agents",
                 () -> leader().isPresent() && world.agents().stream().allMatch(SimulatedAgent::isRegistered),
@@ -108,6 +109,7 @@ final class CombinedCluster {
                 (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, DOOR),
                 scheduler::groups);
         Jobs jobs = Jobs.start(config, context, log, world.network().direct(node));
+        scheduler.shareVolumesWith(jobs.volumes());
         return new Parts(
                 node,
                 scheduler,

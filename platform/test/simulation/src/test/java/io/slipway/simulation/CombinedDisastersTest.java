@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The other features go on while masters are restored, former ones come back, and clocks jump. */
 class CombinedDisastersTest {
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.rangeClosed(1, Boolean.getBoolean("slipway.long") ? 30 : 1), 1);
+        return Boolean.getBoolean("slipway.long") || RandomSeeds.isOneRequested()
+                ? RandomSeeds.of(LongStream.rangeClosed(1, 30), 3)
+                : LongStream.rangeClosed(1, 2);
     }
 
     @ParameterizedTest

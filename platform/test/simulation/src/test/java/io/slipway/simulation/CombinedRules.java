@@ -109,11 +109,6 @@ final class CombinedRules {
     }
 
     private void checkVolumes(List<Running> processes) {
-        cluster.world
-                .agents()
-                .forEach(agent -> assertThat(agent.destroyedVolumes())
-                        .as("destroyed volumes")
-                        .isEmpty());
         Set<String> used = new HashSet<>();
         for (Running process : processes) {
             if (process.isOf(DB)) {

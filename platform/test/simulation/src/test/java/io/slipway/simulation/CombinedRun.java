@@ -19,6 +19,7 @@ import io.slipway.simulation.CombinedCluster.Parts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class CombinedRun {
     enum Feature {
         RESTORES,
         CLOCKS,
+        VOLUMES,
         RELEASES,
         SCALING,
         AUTOSCALING,
@@ -62,6 +64,7 @@ final class CombinedRun {
     private final World world;
     private final CombinedRestores restores;
     private final CombinedClocks clocks;
+    private final CombinedVolumes volumes;
     private final Set<SimulatedAgent> everDrained = new HashSet<>();
     private final Faults dice;
     private final List<Feature> features = new ArrayList<>();
@@ -96,10 +99,12 @@ final class CombinedRun {
         dice = world.faults();
         restores = new CombinedRestores(cluster, this::pass);
         clocks = new CombinedClocks(cluster);
+        volumes = new CombinedVolumes(cluster, this::pass);
         features.addAll(
                 chosen.isEmpty()
                         ? Stream.of(Feature.values())
-                                .filter(one -> one != Feature.RESTORES && one != Feature.CLOCKS)
+                                .filter(one ->
+                                        one != Feature.RESTORES && one != Feature.CLOCKS && one != Feature.VOLUMES)
                                 .filter(one -> !CROWDING.contains(one))
                                 .filter(one -> one == Feature.RELEASES || dice.chance(0.7))
                                 .toList()
@@ -142,6 +147,9 @@ final class CombinedRun {
         create("/v1/jobs", """
                 {"id":"shop.report","labels":{"%s":"20000"},"run":{"cmd":"report","cpus":1,"mem":64}}""".formatted(SimulatedTask.LIFETIME_LABEL));
         pass(10);
+        if (features.contains(Feature.VOLUMES)) {
+            volumes.install();
+        }
         if (hasNeighbours()) {
             neighbours.install();
         }
@@ -152,6 +160,16 @@ final class CombinedRun {
 
     private boolean hasNeighbours() {
         return features.stream().anyMatch(CROWDING::contains);
+    }
+
+    /** Adds named volumes, whose several kinds of steps get several shares of the rounds. */
+    CombinedRun withVolumes() {
+        features.addAll(Collections.nCopies(8, Feature.VOLUMES));
+        return this;
+    }
+
+    CombinedVolumes volumes() {
+        return volumes;
     }
 
     CombinedNeighbours neighbours() {
@@ -166,6 +184,7 @@ final class CombinedRun {
         for (int i = 0; i < seconds; i++) {
             world.pass(Duration.ofSeconds(1));
             rules.check();
+            volumes.check();
         }
     }
 
@@ -186,6 +205,7 @@ final class CombinedRun {
                 cluster.note("the load is " + cluster.load);
             }
             case RESTORES -> restores.loseAllMasters();
+            case VOLUMES -> volumes.act();
             case CLOCKS -> clocks.jump();
             case DRAINS -> drain(agent, dice.chance(0.5));
             case QUOTAS -> limit(4 + dice.below(8));
@@ -350,6 +370,9 @@ final class CombinedRun {
     private void settle() {
         dice.stop();
         world.agents().forEach(SimulatedAgent::start);
+        if (features.contains(Feature.VOLUMES)) {
+            volumes.removePod();
+        }
         boolean free = false;
         boolean crowded = hasNeighbours();
         for (int second = 0; second < SETTLING_SECONDS; second += 5) {

@@ -1,0 +1,42 @@
+package io.slipway.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.testing.RandomSeeds;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Data disappears only by a command that named it, or with its node, and then that is reported. */
+class CombinedVolumesTest {
+    static LongStream seeds() {
+        return Boolean.getBoolean("slipway.long") || RandomSeeds.isOneRequested()
+                ? RandomSeeds.of(LongStream.rangeClosed(1, 30), 3)
+                : LongStream.rangeClosed(2, 3);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theRulesHoldWithAnyOtherFeaturesAndThroughRestores(long seed) {
+        (seed % 2 == 0 ? CombinedRun.withDisasters(seed) : new CombinedRun(seed))
+                .withVolumes()
+                .run();
+    }
+
+    @Test
+    void aRunTakesAllKindsOfSteps() {
+        CombinedRun run = new CombinedRun(1, List.of(CombinedRun.Feature.VOLUMES));
+        run.run();
+        assertThat(run.volumes().done()).contains("move", "restore", "wipe", "rename a service", "rename a volume");
+    }
+
+    @Test
+    void aMoveThatDropsWritesIsDetected() {
+        CombinedRun run = new CombinedRun(1, List.of(CombinedRun.Feature.VOLUMES));
+        run.volumes().copyEarly();
+        assertThatThrownBy(run::run).hasMessageContaining("the last write that");
+    }
+}
