@@ -48,8 +48,8 @@ public final class LostNodes {
         Policy policy = spec.lost();
         List<Finding> findings = new ArrayList<>();
         String obstacle = obstacle(spec, state);
-        Optional<Instant> next =
-                lastStart.map(start -> start.plus(policy.delay())).filter(now::isBefore);
+        // A start that lies further ahead than the delay was noted by a wrong clock.
+Optional<Instant> next = lastStart.filter(now.plus(policy.delay())::isAfter).map(start -> start.plus(policy.delay())).filter(now::isBefore);
         boolean taken = false;
         for (ServiceState.Node node : state.nodes()) {
             Instant lost = node.lostSince();
