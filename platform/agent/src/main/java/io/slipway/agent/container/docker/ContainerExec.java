@@ -15,12 +15,24 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /** Runs commands inside a container. Blocks. */
-record ContainerExec(Engine engine, Started container) {
+record ContainerExec(Engine engine, Started container, ExecStarts starts) {
     private static final int REPORTED_CHARACTERS = 500;
     private static final int EXIT_POLL_MS = 50;
     private static final String SHELL = "/bin/sh";
     private static final Pattern WORD = Pattern.compile(" (?:([\\w@%+=:,./-]++)|'((?:[^']++|'\\\\'')*+)')");
     private static final Pattern ONLY_WORDS = Pattern.compile("exec(?:" + WORD + ")++");
+
+    /** For a container that is never paused. */
+    ContainerExec(Engine engine, Started container) {
+        this(engine, container, ExecStarts.of(engine));
+    }
+
+    private String begin(ObjectNode request) throws EngineException {
+        return starts.begin(() -> "/exec/"
+                + engine.send(Engine.Call.post("/containers/" + container.id() + "/exec", request))
+                        .path("Id")
+                        .asText());
+    }
 
     /** @throws EngineException if the engine does not answer, which says nothing about the task */
     CommandOutcome run(String command, Duration timeout) throws EngineException {
@@ -44,10 +56,7 @@ record ContainerExec(Engine engine, Started container) {
         try {
             ObjectNode request = Json.object().put("AttachStdout", true).put("AttachStderr", true);
             request.set("Cmd", Json.texts(command));
-            String exec = "/exec/"
-                    + engine.send(Engine.Call.post("/containers/" + container.id() + "/exec", request))
-                            .path("Id")
-                            .asText();
+            String exec = begin(request);
             return await(exec, timeout);
         } catch (EngineException e) {
             if (e.isUnanswered()) {
@@ -73,6 +82,8 @@ record ContainerExec(Engine engine, Started container) {
             }
             kill(engine.get(exec + "/json"));
             return new CommandOutcome(null, "did not end within " + timeout.toMillis() + " ms");
+        } finally {
+            starts.end(exec);
         }
     }
 
@@ -88,10 +99,7 @@ record ContainerExec(Engine engine, Started container) {
         if (exec.user() != null) {
             request.put("User", exec.user());
         }
-        String path = "/exec/"
-                + engine.send(Engine.Call.post("/containers/" + container.id() + "/exec", request))
-                        .path("Id")
-                        .asText();
+        String path = begin(request);
         try (EngineStream stream = engine.takeOver(
                 path + "/start", Json.object().put("Detach", false).put("Tty", size != null))) {
             Thread feeding = Exec.copying(() -> feed(exec, path, stream));
@@ -108,6 +116,8 @@ record ContainerExec(Engine engine, Started container) {
                 throw new InterruptedException("the command was cancelled");
             }
             throw e;
+        } finally {
+            starts.end(path);
         }
     }
 

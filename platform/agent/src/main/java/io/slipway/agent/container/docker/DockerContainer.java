@@ -55,6 +55,7 @@ final class DockerContainer implements Container {
     private final Engine engine;
     private final Clock clock;
     private final ContainerSpec spec;
+    private final ExecStarts starts;
     private final Freezer freezer;
     private final Started started;
     private final ContainerOutput output;
@@ -82,7 +83,8 @@ final class DockerContainer implements Container {
         this.spec = spec;
         this.started = started;
         this.output = output;
-        this.freezer = new Freezer(new EnginePause(engine, started.id(), spec.records()));
+        this.starts = ExecStarts.of(engine);
+        this.freezer = new Freezer(new EnginePause(engine, started, spec.records(), starts));
         this.path = "/containers/" + started.id();
         this.cpuMilli = new AtomicLong(spec.limits().cpuMilli());
     }
@@ -101,7 +103,7 @@ final class DockerContainer implements Container {
     void watch() {
         engine.run(() -> {
             try {
-                new EnginePause(engine, started.id(), spec.records()).thaw(); // of an earlier agent process
+                new EnginePause(engine, started, spec.records(), starts).thaw(); // of an earlier agent process
                 Future<?> copying = engine.threads().submit(this::copyOutput);
                 ContainerExit exit = awaitEnd();
                 ended.countDown();
@@ -346,7 +348,7 @@ final class DockerContainer implements Container {
         CompletableFuture<CommandOutcome> outcome = new CompletableFuture<>();
         engine.run(() -> {
             try {
-                outcome.complete(new ContainerExec(engine, started).run(command, timeout));
+                outcome.complete(new ContainerExec(engine, started, starts).run(command, timeout));
             } catch (EngineException e) {
                 outcome.completeExceptionally(e); // a problem of the machine, not of the task
             }
@@ -356,7 +358,7 @@ final class DockerContainer implements Container {
 
     @Override
     public int exec(Exec exec) throws IOException, InterruptedException {
-        return new ContainerExec(engine, started).run(exec);
+        return new ContainerExec(engine, started, starts).run(exec);
     }
 
     @Override
@@ -366,7 +368,7 @@ final class DockerContainer implements Container {
 
     @Override
     public void attach(Exec.Input input, Exec.Output output) throws IOException, InterruptedException {
-        new ContainerExec(engine, started).attach(input, output);
+        new ContainerExec(engine, started, starts).attach(input, output);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.agent.logs.TaskOutputs;
 import io.slipway.agent.staging.ForeignFiles;
+import io.slipway.agent.staging.StagedVolume;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.Confinement;
@@ -174,6 +175,10 @@ public final class DockerContainerizer implements Containerizer {
         confined.ifPresent(container -> container.restrict(request));
         limit.accept(request);
         request.put("Image", present.name());
+        if (spec.folders().stream().anyMatch(StagedVolume::isPersistent)) {
+            // Nothing reads the result of the image's own check, and it would start commands during a backup's pause.
+            request.putObject("Healthcheck").putArray("Test").add("NONE");
+        }
         networks.replaceDefault(request);
         ContainerNames names = new ContainerNames(settings, gateway, spec.environment());
         Optional<ContainerId> holder = GroupNetworks.holderOf(image);

@@ -23,6 +23,8 @@ final class EnginePause implements Freezer.Mechanism {
     private static final Retry RETRY =
             Retry.doubling(Duration.ofMillis(200), Duration.ofSeconds(10)).attempts(60);
 
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
     /** With the engine's socket and the container. */
     private static final String KEEPER = """
         trap '' HUP INT TERM
@@ -33,19 +35,24 @@ final class EnginePause implements Freezer.Mechanism {
         """;
 
     private final Engine engine;
+    private final Started started;
     private final String container;
     private final Path mark;
+    private final ExecStarts starts;
     private @Nullable Process keeper;
 
     /** @param records the folder with the agent's files about the container */
-    EnginePause(Engine engine, String container, Path records) {
+    EnginePause(Engine engine, Started started, Path records, ExecStarts starts) {
+        this.starts = starts;
         this.engine = engine;
-        this.container = container;
+        this.started = started;
+        this.container = started.id();
         this.mark = records.resolve("paused");
     }
 
     @Override
     public void freeze() throws IOException {
+        starts.suspend();
         Files.writeString(mark, "");
         keeper = new ProcessBuilder("/bin/sh", "-c", KEEPER, engine.socket().toString(), container)
                 .redirectErrorStream(true)
@@ -74,9 +81,8 @@ final class EnginePause implements Freezer.Mechanism {
     public void thaw() {
         try {
             if (Files.exists(mark)) {
-                boolean unused = RETRY.call(
-                        () -> is("Paused") && send("unpause").isObject(),
-                        any -> !engine.threads().isShutdown());
+                boolean unused =
+                        RETRY.call(this::unpause, any -> !engine.threads().isShutdown());
                 Files.deleteIfExists(mark);
             }
             if (keeper != null) {
@@ -89,6 +95,42 @@ final class EnginePause implements Freezer.Mechanism {
             }
         }
         keeper = null;
+        starts.resume();
+    }
+
+    /**
+     * The engine hangs if the pause has caught the start of somebody else's command, and it may be down. Then the kernel
+     * lets the container go on. The engine only ends a pause that is in force, so that is renewed once it answers.
+     */
+    private boolean unpause() throws IOException {
+        try {
+            return engine.within(
+                    PATIENCE, Engine.Call.of("POST", "/containers/" + container + "/unpause"), body -> true);
+        } catch (EngineException e) {
+            setInKernel(false);
+            if (!is("Paused")) {
+                return false;
+            }
+            setInKernel(true);
+            return send("unpause").isObject();
+        }
+    }
+
+    /** Does nothing unless this agent is root on the engine's machine. */
+    private void setInKernel(boolean frozen) throws IOException {
+        if (started.process(started.pid()).isEmpty()) {
+            return;
+        }
+        for (String line : Files.readAllLines(Path.of("/proc/" + started.pid() + "/cgroup"))) {
+            String[] parts = line.split(":", 3);
+            boolean first = parts[1].equals("freezer");
+            Path file = first
+                    ? Path.of("/sys/fs/cgroup/freezer", parts[2], "freezer.state")
+                    : Path.of("/sys/fs/cgroup", parts[2], "cgroup.freeze");
+            if (parts[2].contains(container) && Files.isWritable(file)) {
+                Files.writeString(file, first ? (frozen ? "FROZEN" : "THAWED") : (frozen ? "1" : "0"));
+            }
+        }
     }
 
     private boolean is(String state) throws EngineException {

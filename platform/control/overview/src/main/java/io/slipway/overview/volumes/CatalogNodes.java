@@ -69,7 +69,7 @@ record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
         String id = app.id().toString();
         return Stream.ofNullable(app.container())
                 .flatMap(container -> container.volumes().stream())
-                .filter(Volume.External.class::isInstance)
+                .filter(one -> one instanceof Volume.External external && !external.isLocal())
                 .map(Volume::containerPath)
                 .map(path -> new DataVolume(
                         id + ":" + path,

@@ -49,7 +49,10 @@ public final class LostNodes {
         List<Finding> findings = new ArrayList<>();
         String obstacle = obstacle(spec, state);
         // A start that lies further ahead than the delay was noted by a wrong clock.
-Optional<Instant> next = lastStart.filter(now.plus(policy.delay())::isAfter).map(start -> start.plus(policy.delay())).filter(now::isBefore);
+        Optional<Instant> next = lastStart
+                .filter(now.plus(policy.delay())::isAfter)
+                .map(start -> start.plus(policy.delay()))
+                .filter(now::isBefore);
         boolean taken = false;
         for (ServiceState.Node node : state.nodes()) {
             Instant lost = node.lostSince();
