@@ -99,7 +99,8 @@ final class EnginePause implements Freezer.Mechanism {
     }
 
     /**
-     * The engine hangs if the pause has caught the start of somebody else's command, and it may be down. Then the kernel
+     * The engine hangs if the pause has caught the start of somebody else's command, and it may be down. Then the
+     * kernel
      * lets the container go on. The engine only ends a pause that is in force, so that is renewed once it answers.
      */
     private boolean unpause() throws IOException {

@@ -93,6 +93,12 @@ final class NodeRemove extends ApiCommand {
                     .filter(node -> node.id().equals(name) || node.hostname().equals(name))
                     .findFirst();
         }
+        if (!listed
+                && client().nodes().all().stream()
+                        .anyMatch(one -> one.id().equals(name) || one.hostname().equals(name))) {
+            throw new CommandException("node " + name
+                    + " does not respond, so its tasks may still run; if it is off for good, add --force");
+        }
         Node node = NodeLookup.get(client(), name);
         if (!force && node.isInUse()) {
             throw new CommandException("node " + NodeLookup.name(node) + " still has tasks with "

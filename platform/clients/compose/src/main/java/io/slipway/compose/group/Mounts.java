@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ record Mounts(
 
     /** With a path, the label of a container whose agent mounts the config files there read-only. */
     private static final String READ_ONLY_LABEL = "read-only-copy:";
+
+    /** The paths at which an app has volumes for its image, which is not inspected again; separated by colons. */
+    private static final String IMAGE_LABEL = "SLIPWAY_COMPOSE_IMAGE_VOLUMES";
 
     static boolean isExternal(Yaml declared) {
         return declared.get("external").isMap() || Quantities.flag(declared.get("external"));
@@ -89,8 +93,11 @@ record Mounts(
         if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
             return;
         }
-        boolean isNew = new EarlierData(target.present()).app(service).isEmpty();
-        List<String> kept = volumes().anonymousPaths();
+        Optional<Json> present = new EarlierData(target.present()).app(service);
+        boolean isNew = present.isEmpty();
+        List<String> kept = present.flatMap(app -> app.at("labels", IMAGE_LABEL).text())
+                .map(paths -> List.of(paths.split(":")))
+                .orElse(List.of());
         List<String> mounted = Stream.concat(
                         targets(".*"), service.get("tmpfs").texts().stream().map(path -> path.split(":", 2)[0]))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -108,6 +115,14 @@ record Mounts(
             if (kept.contains(path)
                     || (isNew && mount.isExclusive() && !draft.get("everyNode").flag(false))) {
                 volumes().anonymous(mount);
+                draft.label(
+                        IMAGE_LABEL,
+                        draft.get("labels/" + IMAGE_LABEL)
+                                        .text()
+                                        .map(others -> others + ":")
+                                        .orElse("")
+                                + path,
+                        service.yaml());
             } else {
                 notes.add(
                         service.yaml(),

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * only user of one has it as its persistent volume, which also reserves its resources; all others mount it by name.
  */
 record VolumeMounts(Service service, Draft draft, Project project, Target target, Notes notes) {
+    private static final String FOLDER = "folder.";
+
     /** Only placement and quotas use it. */
     private static final int DEFAULT_MIB = 256;
 
@@ -29,6 +31,11 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
      * @param declared its entry in the file; null for one that has no name there
      */
     private record Source(String name, @Nullable Yaml declared, List<String> engines, Optional<Path> folder) {
+        /** Whether the file calls it the same wherever it is mounted. */
+        boolean hasName() {
+            return declared != null || name.startsWith(FOLDER);
+        }
+
         long size() {
             return declared == null || declared.get(Service.EXTENSION, "size").isNull()
                     ? DEFAULT_MIB
@@ -99,22 +106,6 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
         return service.id().replaceFirst(".*/", "") + path.replaceAll("[^A-Za-z0-9-]", ".");
     }
 
-    /** The paths at which the service has anonymous volumes now. */
-    List<String> anonymousPaths() {
-        return Stream.concat(
-                        earlier().persistent(service).entrySet().stream()
-                                .filter(one -> one.getValue().isEmpty())
-                                .map(Map.Entry::getKey),
-                        earlier().app(service).stream()
-                                .flatMap(app -> app.at("container", "volumes").items().stream())
-                                .filter(one -> one.at("named", "name")
-                                        .text("")
-                                        .equals(anonymousName(
-                                                one.get("containerPath").text(""))))
-                                .map(one -> one.get("containerPath").text("")))
-                .toList();
-    }
-
     private String folderName(Path folder) {
         return Ids.of(project.folder().relativize(folder).toString());
     }
@@ -124,7 +115,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
         return earlier().persistent(service).containsKey(mount.path())
                 || target.volumes().own(service.id(), mount.path()).isPresent()
                 || earlier().isInEngine(engineName(folderName(folder)))
-                || target.volumes().has(fullName("folder." + folderName(folder)));
+                || target.volumes().has(fullName(FOLDER + folderName(folder)));
     }
 
     /** @param fill whether a new volume gets the content of the folder */
@@ -132,7 +123,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
         mount(
                 mount,
                 new Source(
-                        "folder." + folderName(folder),
+                        FOLDER + folderName(folder),
                         null,
                         List.of(engineName(folderName(folder))),
                         Optional.of(folder).filter(any -> fill)));
@@ -156,7 +147,10 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
                     mount.at().place()));
         }
         if (owns) {
-            if (source.declared != null) {
+            // The folder of an earlier release has no label, and does not restart for one.
+            if (source.declared != null
+                    || (source.hasName()
+                            && !"".equals(earlier().persistent(service).get(mount.path())))) {
                 draft.label(DataUse.NAME_LABEL + source.name, mount.path(), mount.at());
             }
             mount.addTo(draft, "persistent", Json.object().with("size", source.size()));
@@ -203,7 +197,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
         boolean otherName = (had != null && !had.isEmpty())
                 || own.filter(one -> !one.names().isEmpty()).isPresent();
         return mount.uses().size() == 1
-                && !(otherName && source.declared != null)
+                && !(otherName && source.hasName())
                 && (had != null || own.isPresent() || !volumes.inLima());
     }
 

@@ -510,4 +510,20 @@ class TranslationTest {
         assertThat(app(mac(List.of(), own("/shop/a", "/db")), volumes))
                 .contains("containerPath:/db,mode:RW,persistent", "named:{name:a.more");
     }
+
+    @Test
+    void theDataOfAFolderFollowsItToAnotherPath() {
+        List<Json> before = apps(INSTALLED, "a: {image: i, volumes: ['./state:/one']}");
+        assertThat(plain(before.get(0))).contains("SLIPWAY_COMPOSE_VOLUME_folder.state:/one");
+        Target deployed = new Cluster(
+                false,
+                false,
+                before,
+                new GroupVolumes(List.of(own("/shop/a", "/one", "/shop/folder.state")), Set.of(), true, false));
+
+        assertThat(app(deployed, "volumes: ['./state:/one']")).isEqualTo(plain(before.get(0)));
+        assertThat(app(deployed, "volumes: ['./state:/two']"))
+                .contains("/two,mode:RW,named:{name:folder.state")
+                .doesNotContain("/one");
+    }
 }

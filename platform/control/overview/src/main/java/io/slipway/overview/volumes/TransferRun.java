@@ -171,7 +171,7 @@ final class TransferRun {
                     "it is on " + volume.hostname()
                             + "; move it with 'slipway volume move', or if that"
                             + " node is gone, first run 'slipway node remove "
-                            + volume.agentId() + "'");
+                            + volume.agentId() + " --force'");
         }
         return volume.engine() == null
                 ? volume

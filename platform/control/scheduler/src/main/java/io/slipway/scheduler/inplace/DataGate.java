@@ -165,7 +165,7 @@ public final class DataGate {
                 .filter(writer -> writer.volumes().contains(key))
                 .findFirst()
                 .map(writer -> "a task on the unreachable node " + writer.host() + " may still write to " + volume
-                        + "; if that machine is off for good, run: slipway node remove " + writer.agent())
+                        + "; if that machine is off for good, run: slipway node remove " + writer.agent() + " --force")
                 .or(() -> users.writer(key)
                         .map(writer -> "a task of " + writer.app() + " on "
                                 + writer.placed().hostname() + " still writes to " + volume + ", which is not shared"));
