@@ -35,8 +35,9 @@ class PipelineTest {
         door.on(
                 "GET /v2/apps/timeseries/query",
                 200,
-                "{\"app\":{\"id\":\"/timeseries/query\",\"tasks\":[{\"id\":\"t\",\"state\":\"TASK_RUNNING\","
-                        + "\"host\":\"127.0.0.1\",\"ports\":[" + query.url().replaceFirst(".*:", "") + "]}]}}");
+                "{\"app\":{\"id\":\"/timeseries/query\",\"cmd\":\"java Endpoints /store cql\","
+                        + "\"tasks\":[{\"id\":\"t\",\"state\":\"TASK_RUNNING\"," + "\"host\":\"127.0.0.1\",\"ports\":["
+                        + query.url().replaceFirst(".*:", "") + "]}]}}");
         query.on("POST /api/v1/files", 200, "{\"id\":\"f1\"}");
         query.on(
                 "POST " + FILE + "/check",
@@ -203,9 +204,13 @@ class PipelineTest {
         query.on("POST " + FILE + "/unload", http -> start("unloaded"));
         query.on("GET /extent", 200, "{\"start\":0,\"end\":1}");
         query.on("POST /api/v1/datapoints/delete", http -> HttpResponse.empty(204));
+        door.on("GET /slipway/v1/volumes", 200, """
+    {"volumes": [{"id": "v", "app": "/store", "state": "in-use", "host": "node-1"}]}""");
 
-        assertThat(run("unload", "--zone", "UTC").err()).contains("nothing was deleted");
-        assertThat(CommandRun.of(door, "pipeline", "delete", "power").err()).contains("nothing was deleted");
+        assertThat(run("unload", "--zone", "UTC").err())
+                .contains("on node-1, last backup: none", "nothing was deleted");
+        assertThat(CommandRun.of(door, "pipeline", "delete", "power").err())
+                .contains("on node-1, last backup: none", "nothing was deleted");
         assertThat(requests()).noneMatch(request -> request.endsWith("/unload") || request.endsWith("/delete"));
 
         assertThat(run("unload", "--zone", "UTC", "--yes").exitCode()).isZero();

@@ -73,6 +73,7 @@ public final class PipelineDelete extends ApiCommand {
         }
         String points = "all points of " + metric + (tags.isEmpty() ? "" : " with the tags " + tags)
                 + (start == null ? "" : " from " + start) + (end == null ? "" : " until " + end);
+        query.store().ifPresent(guard()::deletingFrom);
         consent.require(context(), () -> "Delete " + points + "?", "nothing was deleted");
         query.send(
                 "POST",

@@ -31,6 +31,7 @@ public final class PipelineUnload extends FileCommand {
             FileReport.print(terminal(), checked);
         }
         String points = Format.count(checked.at("result", "points").number(0), "point");
+        query.store().ifPresent(guard()::deletingFrom);
         consent.require(context(), () -> "Delete " + points + "?", "nothing was deleted");
         Json unloaded = session.unload(given);
         if (json()) {

@@ -28,8 +28,10 @@ import java.util.stream.Collectors;
  *
  * @param url of its page, without a slash at the end
  * @param prefix of its paths
+ * @param store the id of the Cassandra service that has its points
  */
-record QueryService(String url, HttpTransport transport, String prefix) {
+record QueryService(String url, HttpTransport transport, String prefix, Optional<String> store) {
+    private static final Pattern STORE = Pattern.compile("Endpoints /?(\\S+) cql");
     private static final String PACKAGE = "timeseries";
 
     /** How earlier releases of the program refuse a path that they do not have. */
@@ -52,14 +54,16 @@ record QueryService(String url, HttpTransport transport, String prefix) {
                 .findFirst()
                 .orElseThrow(() -> new CommandException(
                         "no task of " + app.id() + " is running; 'slipway app status " + app.id() + "' shows why."));
+        Optional<String> store =
+                STORE.matcher(app.command()).results().findFirst().map(found -> "/" + found.group(1));
         Optional<String> path = app.servicePath().filter(known -> app.instances() == 1);
         if (path.isPresent()) {
             String prefix = path.get().replaceFirst("/+$", "");
             String master = ApiCommand.uri(cluster).toString().replaceFirst("/+$", "");
-            return new QueryService(master + prefix, context.transport(cluster), prefix);
+            return new QueryService(master + prefix, context.transport(cluster), prefix, store);
         }
         String url = "http://" + task.host() + ":" + task.ports().get(0);
-        return new QueryService(url, context.transports().to(URI.create(url), Optional.empty()), "");
+        return new QueryService(url, context.transports().to(URI.create(url), Optional.empty()), "", store);
     }
 
     private static CommandException missing(SlipwayClient client, String group) {
