@@ -4,6 +4,7 @@ import io.slipway.marathonapi.RunSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The jobs that mount named volumes, as the scheduler sees them: it owns the volumes. Thread-safe; does not block. */
 public interface VolumeGuests {
@@ -21,6 +22,14 @@ public interface VolumeGuests {
     /** Completes when {@link #guests} shows each launch that was being decided at the time of this call. */
     CompletableFuture<?> settled();
 
-    /** Makes the jobs ask this function before each launch. */
-    void findVolumesWith(Function<RunSpec, DataAccess> directory);
+    /**
+     * Tells the jobs where to ask.
+     *
+     * @param directory is asked before each launch
+     * @param sharing tells for a job whether another definition uses one of its volumes, by whatever name
+     */
+    void findVolumesWith(Function<RunSpec, DataAccess> directory, Function<RunSpec, Predicate<RunSpec>> sharing);
+
+    /** The other apps, pods and jobs that use a volume of this job. */
+    List<RunSpec> sharingWith(RunSpec job);
 }

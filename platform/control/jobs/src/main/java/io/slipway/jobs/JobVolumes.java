@@ -4,6 +4,7 @@ import io.slipway.jobs.decision.Launches;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
+import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.RunSpec;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Connects jobs with the named volumes of the scheduler. Thread-safe. */
 final class JobVolumes implements VolumeGuests {
@@ -24,6 +27,8 @@ final class JobVolumes implements VolumeGuests {
     private final Supplier<CompletableFuture<?>> turn;
     private volatile Function<RunSpec, DataAccess> directory =
             any -> DataAccess.blocked("the volumes are not known yet");
+
+    private volatile Function<RunSpec, Predicate<RunSpec>> sharing = job -> other -> false;
 
     /** @param turn completes after the decision that is being made */
     JobVolumes(Supplier<JobsState> state, Supplier<Optional<Group>> groups, Supplier<CompletableFuture<?>> turn) {
@@ -74,7 +79,24 @@ final class JobVolumes implements VolumeGuests {
     }
 
     @Override
-    public void findVolumesWith(Function<RunSpec, DataAccess> other) {
-        directory = other;
+    public void findVolumesWith(
+            Function<RunSpec, DataAccess> directory, Function<RunSpec, Predicate<RunSpec>> sharing) {
+        this.directory = directory;
+        this.sharing = sharing;
+    }
+
+    @Override
+    public List<RunSpec> sharingWith(RunSpec job) {
+        if (DataUse.of(job).named().isEmpty()) {
+            return List.of();
+        }
+        Group root = groups.get().orElseThrow(() -> new ApiError(503, "the volumes are not known yet; try again"));
+        return Stream.concat(
+                        root.allRunSpecs(),
+                        guests().stream()
+                                .map(Guest::spec)
+                                .filter(other -> !other.id().equals(job.id())))
+                .filter(sharing.apply(job))
+                .toList();
     }
 }

@@ -16,6 +16,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -185,5 +186,10 @@ public final class JobsFixture {
         loop.setClockAhead(ahead);
         pass(Duration.ofSeconds(5));
         loop.setClockAhead(Duration.ZERO);
+    }
+
+    /** What the scheduler gets. */
+    public VolumeGuests volumes() {
+        return jobs.volumes();
     }
 }

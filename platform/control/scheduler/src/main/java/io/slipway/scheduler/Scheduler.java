@@ -25,6 +25,7 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.inplace.VolumeHolds;
+import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.AppOperations;
 import io.slipway.scheduler.operations.Deployer;
@@ -158,7 +159,8 @@ public final class Scheduler implements AutoCloseable {
     /** Lets jobs mount named volumes. */
     public void shareVolumesWith(VolumeGuests jobs) {
         engine.connectors().guests = Optional.of(jobs);
-        jobs.findVolumesWith(engine::accessOfJob);
+        jobs.findVolumesWith(
+                engine::accessOfJob, job -> VolumeUsers.sharing(job, snapshot().volumes()));
     }
 
     /** Who runs the jobs of releases. */

@@ -5,12 +5,17 @@ import static io.slipway.scheduler.TestCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -280,5 +285,31 @@ class NamedVolumesTest {
     @CsvSource({"files, 2, set shared to true", "/other/files, 1, is not within it", "../files, 1, expected a name"})
     void refusesMountsThatCannotWork(String name, int instances, String why) {
         assertThatThrownBy(() -> deploy("db", instances, named(name, false))).hasMessageContaining(why);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aNewUserOfAVolumeNeedsAccessToTheOthersEvenBeforeTheyRun(int instances) {
+        deploy("admin", instances, named("files", true));
+        deploy("other", 1, named("logs", true));
+        List<String> asked = new ArrayList<>();
+        ChangeReview review = new ChangeReview() {
+            @Override
+            public void check(Group before, Group after) {}
+
+            @Override
+            public void checkVolumesOf(RunSpec other) {
+                asked.add(other.id().toString());
+            }
+        };
+        String app = "{'cmd':'sleep 1','container':{'type':'MESOS','volumes':[" + named("files", true) + "]}}";
+
+        cluster.await(cluster.api()
+                .updateApps(
+                        List.of(TestCluster.update("/shop/new", app)),
+                        SchedulerApi.AppMode.PUT_PARTIAL,
+                        new SchedulerApi.Options(false, false, null, review)));
+
+        assertThat(asked).containsOnly("/shop/admin");
     }
 }

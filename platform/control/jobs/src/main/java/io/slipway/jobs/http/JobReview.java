@@ -11,6 +11,7 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.placement.VolumeGuests;
 import java.time.Instant;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -31,8 +32,10 @@ record JobReview(ChangeReview review) {
      * @param before null for a new job
      * @throws io.slipway.marathonapi.ApiError if not
      */
-    void checkChange(@Nullable Job before, Job after) {
+    void checkChange(@Nullable Job before, Job after, VolumeGuests volumes) {
         review.checkJob(tree(before), tree(after));
+        // What it writes can decide what the other users run.
+        volumes.sharingWith(JobApp.of(after)).forEach(review::checkVolumesOf);
     }
 
     /**

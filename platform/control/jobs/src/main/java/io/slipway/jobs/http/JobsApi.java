@@ -234,7 +234,7 @@ public final class JobsApi implements HttpHandler {
     private CompletionStage<HttpResponse> create(HttpRequest request, boolean withSchedules) {
         return write(201, request, (operations, sent) -> {
             JobJson.Read read = sent.job(null, withSchedules);
-            JobReview.of(request).checkChange(null, read.job());
+            JobReview.of(request).checkChange(null, read.job(), jobs.volumes());
             JobEntry created = operations.create(read.job(), withSchedules ? read.schedules() : List.of());
             return views.job(created, withSchedules ? SCHEDULES : Set.of());
         });
@@ -244,7 +244,7 @@ public final class JobsApi implements HttpHandler {
         return write(200, request, (operations, sent) -> {
             JobEntry before = operations.job(id);
             JobJson.Read read = sent.job(before, withSchedules);
-            JobReview.of(request).checkChange(before.job(), read.job());
+            JobReview.of(request).checkChange(before.job(), read.job(), jobs.volumes());
             JobEntry updated = operations.update(read.job(), read.schedules(), withSchedules);
             return views.job(updated, withSchedules ? SCHEDULES : Set.of());
         });
@@ -306,7 +306,7 @@ public final class JobsApi implements HttpHandler {
         return change(201, limited(request, operations -> {
             Job job = usable(request, operations, path).job(path.get("id")).job();
             if (!wanted.env().isEmpty()) { // variables can change what a program does with its secrets
-                JobReview.of(request).checkChange(job, job.with(wanted.env()));
+                JobReview.of(request).checkChange(job, job.with(wanted.env()), jobs.volumes());
             }
             return views.run(operations.start(job.id(), interval, wanted.env()));
         }));

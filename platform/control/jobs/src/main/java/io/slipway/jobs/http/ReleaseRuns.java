@@ -46,7 +46,7 @@ public final class ReleaseRuns implements JobRunner {
                 review.checkEnding(Set.of(job.path()));
                 review.checkCommand(Set.copyOf(app.secrets().values()));
             } else {
-                new JobReview(review).checkChange(null, job);
+                new JobReview(review).checkChange(null, job, jobs.volumes());
             }
             conflict(before, job).ifPresent(why -> {
                 throw new ApiError(409, why);

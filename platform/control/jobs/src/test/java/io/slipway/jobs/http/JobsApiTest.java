@@ -13,7 +13,9 @@ import io.slipway.marathonapi.AppSize;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.placement.DataAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +141,30 @@ class JobsApiTest {
     private int status(String method, String path, String body, ChangeReview review) {
         return jobs.send(HttpRequest.json(method, path, body).with(ChangeReview.class, review))
                 .status();
+    }
+
+    @Test
+    void aJobNeedsAccessToTheOtherUsersOfItsVolume() {
+        String job = """
+     {"id": "shop.%s", "run": {"cmd": "true", "cpus": 0.1, "mem": 32,
+      "volumes": [{"containerPath": "data", "mode": "RW", "named": {"name": "files", "shared": true}}]}}""";
+        jobs.volumes().findVolumesWith(any -> DataAccess.FREE, own -> other -> true);
+        ChangeReview confined = new ChangeReview() {
+            @Override
+            public void check(Group earlier, Group later) {}
+
+            @Override
+            public void checkVolumesOf(RunSpec other) {
+                throw new ApiError(403, "no");
+            }
+        };
+
+        assertThat(status("POST", "/v1/jobs", job.formatted("first"), confined)).isEqualTo(201);
+        assertThat(status("PUT", "/v1/jobs/shop.first", job.formatted("first"), confined))
+                .isEqualTo(200);
+        assertThat(status("POST", "/v1/jobs", job.formatted("second"), confined))
+                .isEqualTo(403);
+        assertThat(status("POST", "/v1/jobs", JOB, confined)).isEqualTo(201);
     }
 
     @Test

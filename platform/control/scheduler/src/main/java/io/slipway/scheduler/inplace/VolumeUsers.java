@@ -10,6 +10,8 @@ import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.state.SchedulerCore;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -110,6 +113,20 @@ public final class VolumeUsers {
                 .flatMap(id -> core.runSpec(id).stream())
                 .filter(spec -> owns(spec, volume) || mounts(DataUse.of(spec), volume))
                 .toList();
+    }
+
+    /** Whether another definition uses a named volume of this one, also one that does not exist yet. Any thread. */
+    public static Predicate<RunSpec> sharing(RunSpec spec, Collection<VolumeLocation> all) {
+        Set<String> names = DataUse.of(spec).named().keySet();
+        List<VolumeLocation> own = all.stream()
+                .filter(one -> !Collections.disjoint(one.names(), names))
+                .toList();
+        return other -> {
+            DataUse use = DataUse.of(other);
+            return !Collections.disjoint(use.named().keySet(), names)
+                    || !Collections.disjoint(use.ownNames().values(), names)
+                    || own.stream().anyMatch(one -> owns(other, one) || mounts(use, one));
+        };
     }
 
     private static boolean owns(RunSpec spec, VolumeLocation volume) {

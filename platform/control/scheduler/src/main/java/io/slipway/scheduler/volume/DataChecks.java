@@ -9,6 +9,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.template.MountTemplate;
 import io.slipway.marathonapi.template.TaskTemplate;
+import io.slipway.placement.VolumeGuests;
 import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,13 +42,24 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                         .toList();
                 oneNode(app, named);
                 // What it writes can decide what the other users run.
-                named.stream()
-                        .flatMap(volume -> users.definitions(volume).stream())
-                        .filter(other ->
-                                after.runSpec(other.id()).filter(other::equals).isPresent())
-                        .forEach(review::checkVolumesOf);
+                neighbours(app, named).forEach(review::checkVolumesOf);
             }
         }
+    }
+
+    /** Those that this request changes are reviewed as changes. */
+    private Stream<RunSpec> neighbours(RunSpec app, List<VolumeLocation> named) {
+        if (DataUse.of(app).named().isEmpty()) {
+            return Stream.empty();
+        }
+        Predicate<RunSpec> shares = VolumeUsers.sharing(app, named);
+        return Stream.concat(
+                after.allRunSpecs()
+                        .filter(shares)
+                        .filter(other -> core.runSpec(other.id())
+                                .filter(other::hasSameConfigAs)
+                                .isPresent()),
+                users.jobs().stream().map(VolumeGuests.Guest::spec).filter(shares));
     }
 
     private void oneNode(RunSpec app, List<VolumeLocation> named) {
