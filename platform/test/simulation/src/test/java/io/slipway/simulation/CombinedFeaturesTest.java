@@ -81,8 +81,9 @@ class CombinedFeaturesTest {
     @Test
     void launchesThatAreLostInAFailoverDoNotFailARelease() {
         boolean lost = false;
-        for (int delayMs = 0; delayMs < 60; delayMs += 5) {
-            CombinedCluster cluster = new CombinedCluster(1);
+        for (int seed = 1; seed < 20; seed++) {
+            int delayMs = Math.max(0, seed - 8) * 5; // with some seeds, a launch is faster than the answer
+            CombinedCluster cluster = new CombinedCluster(seed);
             cluster.send("POST", "/slipway/v1/releases", """
                     {"apps":[{"id":"/shop/web","cmd":"serve","cpus":0.1,"instances":4}]}""");
             cluster.world.pass(Duration.ofMillis(delayMs));

@@ -111,6 +111,7 @@ public final class RestoredRuns {
         }
         Instant now = changes.now();
         Run run = entry.run(id.group(2))
+                .filter(known -> !ClockRecovery.wasSkippedEarly(known, now))
                 .orElseGet(() -> Run.created(job, id.group(2), nominal(entry, id.group(2), task), now, now));
         if (run.end() != null
                 || run.attempts().stream().anyMatch(known -> known.taskId().equals(task.taskId()))) {
