@@ -55,7 +55,10 @@ const Scheduled = () => html`
   <//>`;
 
 const DATA = [
-  { name: 'Data', cell: one => html`${one.name}<small>${one.instance === undefined ? one.path : `Instance ${one.instance}, ${one.path}`}</small>` },
+  {
+    name: 'Data',
+    cell: one => html`${one.name}<small>${one.instance === undefined ? one.path : `Instance ${one.instance}, ${one.path}`}</small>`,
+  },
   { name: 'State', minor: true, cell: one => html`${one.state}<small>${one.host}</small>` },
   { name: 'Last good backup', cell: ({ last }) => (last ? html`<${Time} at=${last.time} />` : 'None') },
   { name: 'Size', minor: true, cell: ({ last }) => last?.bytes !== undefined && bytes(last.bytes) },
@@ -71,7 +74,8 @@ const Data = () => html`
   <${Card} title="Data">
     <${Loaded} state=${useData(`${BACKUPS}/data`, { every: 5000 })}>
       ${data => html`
-        ${!data.volumesOn && html`<p>Volumes get no backups now. An admin starts them with <code>slipway backup schedule --volumes</code>.</p>`}
+        ${!data.volumesOn && html`
+          <p>Volumes get no backups now. An admin starts them with <code>slipway backup schedule --volumes</code>.</p>`}
         <${Table} label="Data" columns=${DATA} rows=${dataRows(data)} />`}
     <//>
   <//>`;
