@@ -7,8 +7,8 @@
 - from: [0.1.0, 0.2.0]
   cli: [old, new]
   examples: package describe
-  facts: ['out: Versions ', 'out/releaseVersion']
-  reason: The packages have new releases.
+  facts: ['out: Versions ', 'out/releaseVersion', '^\+ out: backup\.ca ', '/v2AppMustacheTemplate ']
+  reason: The packages have new releases, with more options and labels.
 - from: [0.1.0, 0.2.0]
   cli: [new]
   examples: config check
@@ -39,7 +39,7 @@
 - from: [0.1.0]
   cli: [old, new]
   examples: package (search|describe)
-  facts: ['out: (jenkins|spark|kafka-connect|monitoring|postgresql|registry|node\.disk|backup\.credentials) ', '/(description|v2AppMustacheTemplate|postInstallNotes) ']
+  facts: ['out: (jenkins|spark|kafka-connect|monitoring|postgresql|registry|node\.disk|backup\.credentials) ', '/(description|postInstallNotes) ']
   reason: There are more packages, and newer releases with other descriptions.
 - from: [0.1.0, 0.2.0]
   cli: [old, new]
