@@ -173,6 +173,10 @@ class RolesSystemTest {
 
         Slipway.Outcome removed = cluster.cli("node", "remove", node, "--force");
         assertThat(removed.exitCode()).as(removed.err()).isZero();
+        Slipway.await("the loss", SOON, () -> hasLostVolume() ? true : null);
+        assertThat(hosts("keeper")).as("it waits for a decision").isEmpty();
+        Slipway.Outcome givenUp = cluster.cli("volume", "remove", "/keeper", "--yes");
+        assertThat(givenUp.exitCode()).as(givenUp.err()).isZero();
         JsonNode agent = before.path("slaveId");
         Slipway.await("the app on another agent", SOON, () -> {
             List<JsonNode> now = cluster.running("keeper");
@@ -189,6 +193,10 @@ class RolesSystemTest {
         out.start();
         awaitAgents(2);
         assertThat(cluster.cli("events", "--json").out()).contains("volumes-lost", "keeper#data");
+    }
+
+    private boolean hasLostVolume() {
+        return cluster.cli("volume", "list").out().contains("was lost");
     }
 
     private List<String> hosts(String app) {

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Scheduled backups of volumes, from the schedule to the restore after every node was lost. */
 @SystemTest(defaultPorts = true)
 @Needs(Need.RESTIC)
+@LongTest(
+        seconds = 640,
+        guards = {"overview", "agent", "cassandra"})
 class VolumeBackupsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String VOLUME =
@@ -93,7 +96,6 @@ class VolumeBackupsSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 120, guards = "overview")
     void commandsRunAroundABackupAndTeamsRestoreOnlyTheirOwn() throws IOException {
         slipway = Slipway.withTeam(folder.resolve("home"));
         deploy("/shop/db", """
@@ -135,7 +137,6 @@ class VolumeBackupsSystemTest {
 
     @Test
     @Needs(Need.MINIO)
-    @LongTest(seconds = 120, guards = "agent")
     void aBusyVolumeReturnsFromS3WithABackupThatTheMastersDoNotKnow() throws IOException {
         try (Minio minio = new Minio(folder.resolve("minio"))) {
             slipway = Slipway.up(folder.resolve("home"));
@@ -176,7 +177,6 @@ class VolumeBackupsSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 400, guards = "cassandra")
     void cassandraStartsFromItsRestoredVolumes() throws IOException {
         slipway = Slipway.up(folder.resolve("home"));
         cli(
