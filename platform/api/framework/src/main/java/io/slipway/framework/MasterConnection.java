@@ -59,6 +59,11 @@ public final class MasterConnection {
 
         /** An attempt to subscribe has failed, for example for want of a permission; another one follows. */
         default void onNotSubscribed(String reason) {}
+
+        /** See {@link SchedulerGateway.Listener#isBuiltIn}. */
+        default boolean isBuiltIn() {
+            return false;
+        }
     }
 
     /**
@@ -236,6 +241,11 @@ public final class MasterConnection {
                 closed = reason;
                 post();
             }
+        }
+
+        @Override
+        public boolean isBuiltIn() {
+            return handler.isBuiltIn();
         }
 
         private void overflow() {

@@ -37,11 +37,40 @@ public record Offer(
         List<ExecutorId> executors,
         @Nullable Unavailability unavailability,
         Set<String> claimedVolumes,
-        @Nullable String promisedTo) {
+        @Nullable String promisedTo,
+        OfferRound round) {
     /** Copies the list. */
     public Offer {
         executors = List.copyOf(executors);
         claimedVolumes = Set.copyOf(claimedVolumes);
+    }
+
+    /** An offer that belongs to no {@link OfferRound}. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String role,
+            Resources resources,
+            Attributes attributes,
+            List<ExecutorId> executors,
+            @Nullable Unavailability unavailability,
+            Set<String> claimedVolumes,
+            @Nullable String promisedTo) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                role,
+                resources,
+                attributes,
+                executors,
+                unavailability,
+                claimedVolumes,
+                promisedTo,
+                OfferRound.NONE);
     }
 
     /** Divides offers into those for each promised workload, and last the ordinary ones. No list is empty. */

@@ -1,5 +1,6 @@
 package io.slipway.mesosapi;
 
+import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,13 @@ public interface SchedulerGateway {
     /** Asks for all agents. The receiver must not block. A master that does not lead or support it does not answer. */
     default void fleet(Consumer<Fleet> receiver) {}
 
+    /**
+     * Asks on which agents preemption would make room for one task now. It answers as {@link #fleet} does.
+     *
+     * @param leaving for each agent in question, what the task's predecessor frees there
+     */
+    default void preemptable(Demand demand, Map<AgentId, Resources> leaving, Consumer<Set<AgentId>> receiver) {}
+
     /** Receives the events of a subscription. */
     interface Listener {
         /** The next event. */
@@ -64,6 +72,14 @@ public interface SchedulerGateway {
          * a network, this is also called after five heartbeat intervals without any event.
          */
         void onClosed(String reason);
+
+        /**
+         * Whether this is a scheduler in the master's own process. The master trusts it to keep to the allowance of
+         * each {@link OfferRound}, and to move the tasks that it keeps off drained agents.
+         */
+        default boolean isBuiltIn() {
+            return false;
+        }
     }
 
     /** An active subscription. */

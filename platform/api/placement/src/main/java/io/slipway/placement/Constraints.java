@@ -25,6 +25,9 @@ public final class Constraints {
     /** One instance on each agent, also where agents share a host name: the constraint of an app on every node. */
     public static final Constraint OWN_AGENT = new Constraint("@agent", Constraint.Operator.UNIQUE, null);
 
+    /** The field whose value is {@link Node#zone}. Not part of the API. */
+    static final String ANY_ZONE = "@zone or none";
+
     private Constraints() {}
 
     /**
@@ -107,6 +110,7 @@ public final class Constraints {
         return switch (field) {
             case "hostname", "@hostname" -> Optional.of(node.hostname());
             case "@agent", DataAccess.FIELD -> Optional.of(node.agentId().value());
+            case ANY_ZONE -> Optional.of(node.zone());
             case "@region" -> attribute("region", node.attributes());
             case "@zone" -> attribute("zone", node.attributes());
             default -> attribute(field, node.attributes());

@@ -16,4 +16,9 @@ public record Node(AgentId agentId, String hostname, Attributes attributes) {
     public static Node of(Fleet.Member agent) {
         return new Node(agent.id(), agent.hostname(), agent.attributes());
     }
+
+    /** Its attribute {@code zone}. The nodes without one form a zone with an empty name. */
+    public String zone() {
+        return Constraints.value("@zone", this).orElse("");
+    }
 }

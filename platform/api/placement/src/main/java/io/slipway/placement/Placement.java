@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,9 @@ public final class Placement {
     private final int[] tasks;
     private final Bits used;
     private final Bits unused;
+    private final Bits offered;
+    private final boolean allOffered;
+    private final Allowances allowances = new Allowances();
     private final Map<AgentId, int[]> byAgent = new HashMap<>();
     private final Map<String, ConstraintColumn> columns = new HashMap<>();
     private final Map<AcceptedRoles, FreeIndex> indexes = new HashMap<>();
@@ -61,6 +65,8 @@ public final class Placement {
         this.tasks = new int[offers];
         this.used = new Bits(offers);
         this.unused = Bits.full(offers);
+        this.offered = new Bits(offers);
+        this.allOffered = input.offers().stream().allMatch(OfferCapacity::offered);
         input.kept().values().stream()
                 .flatMap(List::stream)
                 .forEach(kept -> withKeptPorts
@@ -68,6 +74,7 @@ public final class Placement {
                         .add(kept.index()));
         for (int offer = 0; offer < offers; offer++) {
             left.add(input.offers().get(offer).free());
+            offered.set(offer, input.offers().get(offer).offered());
             int number = offer;
             byAgent.merge(input.offers().get(offer).node().agentId(), new int[] {offer}, (some, one) -> {
                 int[] more = Arrays.copyOf(some, some.length + 1);
@@ -164,15 +171,26 @@ public final class Placement {
     private App open(Requirements requirements) {
         FreeIndex index =
                 indexes.computeIfAbsent(requirements.roles(), roles -> new FreeIndex(roles, input.offers(), left));
-        Spread spread = new Spread(
-                requirements,
-                input.placed().getOrDefault(requirements.app(), List.of()),
-                offers,
-                byAgent,
-                this::column);
+        List<Node> placed = input.placed().getOrDefault(requirements.app(), List.of());
+        Spread spread = new Spread(requirements, placed, offers, byAgent, this::column);
+        if (spreads(requirements)
+                && requirements.instances() > 1
+                && column(Constraints.ANY_ZONE).values().size() > 1) {
+            spread.overZones(placed.stream().map(this::asOffered).toList(), this::column);
+        }
         Known rough = known.computeIfAbsent(Shape.of(requirements), this::known);
         Resources indexed = requirements.scalarsWithout(volume -> volume.type() != Volume.DiskType.ROOT);
         return new App(requirements, spread, rough, index, FreeIndex.scalars(indexed));
+    }
+
+    private boolean spreads(Requirements requirements) {
+        return input.strategy() == Strategy.SPREAD || requirements.keepsData();
+    }
+
+    /** An agent may have got its zone after an instance started there. */
+    private Node asOffered(Node node) {
+        int[] there = byAgent.get(node.agentId());
+        return there == null ? node : input.offers().get(there[0]).node();
     }
 
     /** An offer that was ruled out for others can fit an instance for which ports are kept. */
@@ -200,7 +218,7 @@ public final class Placement {
     private Plan.@Nullable Assignment atData(App app, PendingInstance pending, int number) {
         AgentId dataLocation = Objects.requireNonNull(pending.dataLocation()).agentId();
         for (int offer : byAgent.getOrDefault(dataLocation, new int[0])) {
-            if (match(app, pending, offer) instanceof Match.Fit fit) {
+            if (offered.contains(offer) && match(app, pending, offer) instanceof Match.Fit fit) {
                 return new Plan.Assignment(number, offer, fit);
             }
         }
@@ -208,7 +226,7 @@ public final class Placement {
     }
 
     private Plan.@Nullable Assignment anywhere(App app, PendingInstance pending, int number) {
-        for (int offer = propose(app); offer >= 0; offer = propose(app)) {
+        for (int offer = propose(app, pending); offer >= 0; offer = propose(app, pending)) {
             if (match(app, pending, offer) instanceof Match.Fit fit) {
                 return new Plan.Assignment(number, offer, fit);
             }
@@ -222,18 +240,24 @@ public final class Placement {
     }
 
     private Matcher matcher(App app, PendingInstance pending, int offer) {
-        OfferCapacity offered = input.offers().get(offer);
+        OfferCapacity capacity = input.offers().get(offer);
         return new Matcher(
                 pending.requirements(),
                 pending.dataLocation(),
-                offered.with(left.get(offer)),
+                capacity.with(usable(offer)),
                 app.spread.valueCounts(),
-                input.keptFromOthers(offered.node().agentId(), pending),
-                input.freePorts(offered.node().agentId(), tasks[offer]));
+                input.keptFromOthers(capacity.node().agentId(), pending),
+                input.freePorts(capacity.node().agentId(), tasks[offer]));
+    }
+
+    /** What is left of an offer, as far as quotas allow it. */
+    private Resources usable(int offer) {
+        return allowances.cut(input.offers().get(offer).round(), left.get(offer));
     }
 
     private void take(App app, Plan.Assignment assignment) {
         int offer = assignment.offer();
+        allowances.charge(input.offers().get(offer).round(), assignment.fit().resources());
         Resources rest = left.get(offer).minus(assignment.fit().resources());
         left.set(offer, rest);
         tasks[offer]++;
@@ -245,7 +269,9 @@ public final class Placement {
 
     private Map<PathId, PlacementFailure> failures() {
         Map<PathId, PlacementFailure> refused = new HashMap<>();
-        List<Resources> rest = List.copyOf(left);
+        List<Resources> rest = IntStream.range(0, failed.isEmpty() ? 0 : offers)
+                .mapToObj(this::usable)
+                .toList();
         failed.forEach((id, pending) -> {
             App app = Objects.requireNonNull(apps.get(id));
             List<@Nullable RejectReason> rules = new ArrayList<>(offers);
@@ -264,8 +290,8 @@ public final class Placement {
     }
 
     private boolean isConcerned(App app, int offer) {
-        OfferCapacity offered = input.offers().get(offer);
-        return app.requirements.roles().concerns(offered.role(), offered.free());
+        OfferCapacity capacity = input.offers().get(offer);
+        return app.requirements.roles().concerns(capacity.role(), capacity.free());
     }
 
     private static boolean isAllowed(App app, List<Bits> allowed, int offer) {
@@ -280,7 +306,8 @@ public final class Placement {
     /** The same as {@link Matcher#firstRule}, but uses the index where possible. */
     private @Nullable RejectReason firstRule(App app, PendingInstance pending, List<Bits> allowed, int offer) {
         Requirements requirements = app.requirements;
-        if (requirements.image() != null
+        if (!input.offers().get(offer).round().allowance().isAny()
+                || requirements.image() != null
                 || requirements.keepsData()
                 || requirements.jdkLabel() != null
                 || requirements.constraints().contains(Constraints.OWN_HOST)) {
@@ -306,17 +333,35 @@ public final class Placement {
         return matcher(app, pending, offer).firstRule();
     }
 
-    /** The best offer that has not been ruled out, by the app's preferences and then the strategy; -1 for none. */
-    private int propose(App app) {
-        List<Bits> allowed = app.spread.allowed();
-        Ranking ranking = app.spread.ranking();
-        if (ranking == null) {
+    /**
+     * The best offer that has not been ruled out; -1 for none. An agent on which the instance has failed comes after
+     * all others, and after those on which it failed earlier.
+     */
+    private int propose(App app, PendingInstance pending) {
+        List<Bits> allowed = allOffered || (pending.patient() && spreads(app.requirements))
+                ? app.spread.allowed()
+                : and(app.spread.allowed(), offered);
+        for (int avoided = pending.failedOn().size(); avoided > 0; avoided--) {
+            Bits others = Bits.full(offers);
+            pending.failedOn()
+                    .subList(0, avoided)
+                    .forEach(agent -> Arrays.stream(byAgent.getOrDefault(agent, new int[0]))
+                            .forEach(others::remove));
+            int offer = proposeRanked(app, 0, and(allowed, others));
+            if (offer >= 0) {
+                return offer;
+            }
+        }
+        return proposeRanked(app, 0, allowed);
+    }
+
+    /** Follows the app's rankings from this one on, and then the strategy. */
+    private int proposeRanked(App app, int ranking, List<Bits> allowed) {
+        if (ranking == app.spread.rankings().size()) {
             return propose(app, allowed);
         }
-        for (Bits tier : ranking.tiers()) {
-            List<Bits> inTier = new ArrayList<>(allowed);
-            inTier.add(tier);
-            int offer = propose(app, inTier);
+        for (Bits tier : app.spread.rankings().get(ranking).tiers()) {
+            int offer = proposeRanked(app, ranking + 1, and(allowed, tier));
             if (offer >= 0) {
                 return offer;
             }
@@ -324,13 +369,20 @@ public final class Placement {
         return -1;
     }
 
+    private static List<Bits> and(List<Bits> some, Bits more) {
+        List<Bits> all = new ArrayList<>(some);
+        all.add(more);
+        return all;
+    }
+
     private int propose(App app, List<Bits> allowed) {
-        if (input.strategy() == Strategy.PACK && !app.requirements.keepsData()) {
+        if (!spreads(app.requirements)) {
             int offer = propose(app, used, allowed, true);
             return offer >= 0 ? offer : propose(app, unused, allowed, true);
         }
         for (int level = 0; level < app.spread.levels(); level++) {
-            int offer = propose(app, app.spread.level(level), allowed, false);
+            int offer = allOffered ? -1 : propose(app, app.spread.level(level), and(allowed, offered), false);
+            offer = offer >= 0 ? offer : propose(app, app.spread.level(level), allowed, false);
             if (offer >= 0) {
                 return offer;
             }

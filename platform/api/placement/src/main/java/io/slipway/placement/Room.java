@@ -136,15 +136,21 @@ public final class Room {
         return new Result(seats, overQuota.isEmpty() ? closest(refusals) : overQuota);
     }
 
-    /** Why an instance cannot start on a node once the tasks on {@code leaving} have ended. Changes nothing. */
     public Optional<String> obstacle(Requirements wanted, Node node, List<Seat> leaving) {
-        Resources before = free(node.agentId());
+        return attempt(wanted, List.of(), List.of(node), leaving).reasons.stream()
+                .findFirst();
+    }
+
+    /** As {@link #place} for one instance, once the tasks on {@code leaving} have ended. Changes nothing. */
+    public Result attempt(Requirements wanted, List<Node> siblings, List<Node> among, List<Seat> leaving) {
+        Map<AgentId, Resources> before = new HashMap<>();
+        leaving.forEach(seat -> before.put(seat.node.agentId(), free(seat.node.agentId())));
         leaving.forEach(this::release);
-        Result result = place(new PendingInstance(wanted, 0, null), 1, List.of(), List.of(node));
-        result.seats.forEach(seat -> charge(seat, -1));
+        Result result = place(new PendingInstance(wanted, 0, null), 1, siblings, among);
+        result.seats.forEach(this::release);
         leaving.forEach(seat -> charge(seat, 1));
-        free.put(node.agentId(), before);
-        return result.reasons.stream().findFirst();
+        free.putAll(before);
+        return result;
     }
 
     private OfferCapacity offer(Node node, String role) {

@@ -1,6 +1,7 @@
 package io.slipway.placement;
 
 import io.slipway.marathonapi.Constraint;
+import io.slipway.marathonapi.Preference;
 import io.slipway.mesosapi.AgentId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,17 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The distribution of an app's instances, and the offers that its constraints therefore allow. */
 final class Spread {
+    private static final List<Preference> OVER_ZONES =
+            List.of(new Preference(new Constraint(Constraints.ANY_ZONE, Constraint.Operator.UNIQUE, null), 1));
+
     private final Requirements requirements;
     private final int offers;
     private final Map<String, ValueCounts> valueCounts;
     private final Map<AgentId, Integer> siblings = new HashMap<>();
     private final List<Bits> levels = new ArrayList<>();
     private final List<Mask> masks = new ArrayList<>();
-    private final @Nullable Ranking ranking;
+    private final List<Ranking> rankings = new ArrayList<>(0);
 
     private static final class Mask {
         private final Constraint constraint;
@@ -59,9 +62,9 @@ final class Spread {
         this.requirements = requirements;
         this.offers = offers;
         this.valueCounts = ValueCounts.of(requirements.constraints(), placed);
-        this.ranking = requirements.preferences().isEmpty()
-                ? null
-                : new Ranking(requirements.preferences(), placed, offers, columns);
+        if (!requirements.preferences().isEmpty()) {
+            rankings.add(new Ranking(requirements.preferences(), placed, offers, columns));
+        }
         levels.add(Bits.full(offers));
         placed.forEach(node -> raise(node.agentId(), byAgent));
         for (Constraint constraint : requirements.constraints()) {
@@ -92,10 +95,14 @@ final class Spread {
         return allowed;
     }
 
-    /** Null if the app has no preferences. */
-    @Nullable
-    Ranking ranking() {
-        return ranking;
+    /** Favours the zones with the fewest instances, after the app's own preferences. */
+    void overZones(List<Node> placed, Function<String, ConstraintColumn> columns) {
+        rankings.add(new Ranking(OVER_ZONES, placed, offers, columns));
+    }
+
+    /** The most important comes first. */
+    List<Ranking> rankings() {
+        return rankings;
     }
 
     /** Adds an instance. */
@@ -103,9 +110,7 @@ final class Spread {
         valueCounts.values().forEach(counts -> counts.add(node));
         masks.forEach(mask -> mask.added(node, counts(mask.constraint), requirements.instances()));
         raise(node.agentId(), byAgent);
-        if (ranking != null) {
-            ranking.add(node);
-        }
+        rankings.forEach(ranking -> ranking.add(node));
     }
 
     private void raise(AgentId agent, Map<AgentId, int[]> byAgent) {

@@ -3,7 +3,8 @@ package io.slipway.placement;
 /** How to choose between several suitable agents for an instance. */
 public enum Strategy {
     /**
-     * The agent with the fewest instances of the app, then the one with the most free CPUs. This limits the effect of a
+     * The zone and then the agent with the fewest instances of the app,
+     * then the one with the most free CPUs. This limits the effect of a
      * lost agent.
      */
     SPREAD,

@@ -1,5 +1,6 @@
 package io.slipway.allocator;
 
+import io.slipway.resources.Allowance;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
@@ -11,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides which framework is offered which resources: weighted dominant resource fairness, level by level over the
@@ -378,6 +380,43 @@ public final class Allocator {
             last = quotas.isNone() ? "" : agent.id;
         }
         granted.forEach((holder, resources) -> grants.add(new Grant(holder, agent.id, resources)));
+    }
+
+    /** How much a role may launch in all on these grants of the last {@link #allocate}, and on wider ones. */
+    public Allowance allowanceWith(String role, List<Grant> granted) {
+        Allowance allowance = quotas.left(role);
+        for (Grant grant : granted) {
+            allowance = allowance.charged(grant.resources(), -1);
+        }
+        return allowance;
+    }
+
+    /**
+     * Adds what quotas have kept out of a holder's grants, on all agents. The holder must launch no more than its
+     * allowance. All of it is allocated until it is released, so nobody else gets the same part of the quota meanwhile.
+     */
+    public List<Grant> widen(Holder holder, List<Grant> granted, Allowance allowance, long nowNanos) {
+        Map<String, Resources> all = new TreeMap<>();
+        granted.forEach(grant -> all.merge(grant.agent(), grant.resources(), Resources::plus));
+        Account.OfHolder account = sorter.waiting(holder);
+        if (account != null && !allowance.isAny()) {
+            for (AgentEntry agent : agents.values()) {
+                Resources more = agent.active ? rules.withoutQuotas(agent, account) : Resources.EMPTY;
+                if (!more.isEmpty()
+                        && (all.containsKey(agent.id) || rules.wants(account, agent, allowance.cut(more), nowNanos))) {
+                    take(agent, holder, more);
+                    all.merge(agent.id, more, Resources::plus);
+                }
+            }
+        }
+        return all.entrySet().stream()
+                .map(one -> new Grant(holder, one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    /** The active agents of which a holder has declined something a short while ago. */
+    public Stream<String> filtered(Holder holder) {
+        return offerFilters.agents(holder).filter(id -> agents.containsKey(id) && agent(id).active);
     }
 
     /** Marks the roles that were restricted by quotas if they may get more now. */

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The filters of frameworks that declined offers. A filter blocks offers that are a part of the declined resources. */
@@ -55,6 +56,11 @@ final class OfferFilters {
             }
         }
         return longest;
+    }
+
+    /** The agents for which a holder has filters. */
+    Stream<String> agents(Holder holder) {
+        return agentsOf.getOrDefault(holder, Set.of()).stream();
     }
 
     /** Removes the filters for an agent. */

@@ -144,4 +144,15 @@ final class OfferRules {
         Resources free = agent.freeFor(role);
         return quotas.isNone() ? free : quotas.cut(role, free);
     }
+
+    /** What a holder could have of an agent without quotas. */
+    Resources withoutQuotas(AgentEntry agent, Account.OfHolder account) {
+        Resources free = agent.freeFor(account.holder.role());
+        return keep(agent, account, loans.isWaiting(account.holder) ? free.plus(agent.unlent()) : free);
+    }
+
+    /** Whether these resources of an agent are worth an offer, and the holder has not declined them. */
+    boolean wants(Account.OfHolder account, AgentEntry agent, Resources offered, long nowNanos) {
+        return canGet(account, agent, offered, offerFilters.on(agent.id).get(account.holder), nowNanos);
+    }
 }

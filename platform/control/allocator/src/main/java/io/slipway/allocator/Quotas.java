@@ -1,5 +1,6 @@
 package io.slipway.allocator;
 
+import io.slipway.resources.Allowance;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,35 +188,38 @@ final class Quotas {
             return free.filter(Quotas::isClaimed);
         }
         boolean closed = !returning && isTooLittle(open(own, Resources.CPUS), open(own, Resources.MEM));
-        // Resources reserved for the role are used first; unreserved ones fill the rest of its limit.
-        List<Resource> some = new ArrayList<>();
-        boolean cut = false;
-        for (Resource resource : free) {
-            cut |= !isUnreserved(resource) && !addPart(own, resource, some);
+        return within(own, role, free, closed ? free.filter(one -> !one.isOpen()) : free);
+    }
+
+    /** Cuts the {@code usable} part of what is free, and remembers the role if it gets less than all. */
+    private Resources within(@Nullable Entry own, String role, Resources free, Resources usable) {
+        Resources some = Allowance.cut(usable, name -> limit(own, name), name -> open(own, name));
+        if (!some.equals(free)) {
+            restricted.add(role);
         }
-        for (Resource resource : free) {
-            cut |= isUnreserved(resource) && (closed || !addPart(own, resource, some));
+        return some;
+    }
+
+    /** What a role can get in addition, offers counted as used. It has no bounds unless quotas have cut an offer. */
+    Allowance left(String role) {
+        if (!restricted.contains(role)) {
+            return Allowance.ANY;
         }
-        if (!cut) {
-            return free;
+        Entry own = byRole.get(Quota.owner(role));
+        Map<String, Long> limits = new HashMap<>();
+        if (own != null) {
+            Stream.concat(own.quota.limits().keySet().stream(), Stream.of(Revocable.CPUS, Revocable.MEM))
+                    .filter(name -> own.quota.limit(name) != null)
+                    .forEach(name -> limits.put(name, limit(own, name)));
         }
-        restricted.add(role);
-        return Resources.of(some);
+        return new Allowance(
+                limits, kept.keySet().stream().collect(Collectors.toMap(name -> name, name -> open(own, name))));
     }
 
     /** The part of these open resources that the role can be offered, however many CPUs and memory it has booked. */
     Resources cutForBorrowing(String role, Resources open) {
         Entry own = byRole.get(Quota.owner(role));
-        if (own == null && kept.isEmpty()) {
-            return open;
-        }
-        List<Resource> some = new ArrayList<>();
-        for (Resource resource : open) {
-            if (!addPart(own, resource, some)) {
-                restricted.add(role);
-            }
-        }
-        return Resources.of(some);
+        return own == null && kept.isEmpty() ? open : within(own, role, open, open);
     }
 
     /** What a role may borrow and has borrowed, as messages, for the limits that leave too little for any task. */
@@ -229,28 +235,6 @@ final class Quotas {
             }
         }
         return reasons;
-    }
-
-    /** Adds to {@code some} as much of a resource as the role can get in addition. Returns whether that is all. */
-    private boolean addPart(@Nullable Entry own, Resource resource, List<Resource> some) {
-        String name = resource.name();
-        long limit = limit(own, name);
-        long open = isUnreserved(resource) ? open(own, name) : Long.MAX_VALUE;
-        for (Resource before : some) {
-            if (before.name().equals(name) && !isClaimed(before)) {
-                limit -= before.milli();
-                open -= isUnreserved(before) ? before.milli() : 0;
-            }
-        }
-        long room = Math.max(0, Math.min(limit, open));
-        if (isClaimed(resource) || resource.milli() <= room) {
-            some.add(resource);
-            return true;
-        }
-        if (!resource.traits().isIndivisible()) {
-            some.add(resource.with(new Value.Scalar(name.equals(Resources.GPUS) ? room - room % 1000 : room)));
-        }
-        return false;
     }
 
     /** Whether quotas keep all unreserved resources from the role. Guarantees do not if nothing is free anyway. */
@@ -312,7 +296,8 @@ final class Quotas {
             long back = offered.values().stream()
                     .mapToLong(some -> some.filter(Resource::isOpen).milli(name))
                     .sum();
-            allowed.put(name, open(own, name) + back);
+            long ofOthers = kept.getOrDefault(name, 0L) - (own == null ? 0 : own.unmet(name));
+            allowed.put(name, Math.max(0, free.getOrDefault(name, 0L) + back - ofOthers));
         }
         if (own != null) {
             for (String name : own.limited()) {

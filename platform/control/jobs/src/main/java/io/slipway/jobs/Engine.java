@@ -398,6 +398,11 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     }
 
     @Override
+    public boolean isBuiltIn() {
+        return true;
+    }
+
+    @Override
     public void onEvents(List<Event> events) {
         List<Offer> offers = new ArrayList<>();
         for (Event event : events) {

@@ -42,7 +42,7 @@ final class FrameworkSubscriptions {
     }
 
     /** Subscribes a framework over this connection. */
-    void subscribe(long connection, FrameworkInfo asked, Set<String> suppressed, Moment moment) {
+    void subscribe(long connection, FrameworkInfo asked, Set<String> suppressed, boolean builtIn, Moment moment) {
         String refusal = refusal(asked, suppressed);
         if (refusal != null) {
             LOG.warn("refusing the subscription of framework '{}': {}", asked.name(), refusal);
@@ -67,6 +67,7 @@ final class FrameworkSubscriptions {
             state.out.record(new RegistryRecord.FrameworkAdmitted(info));
         }
         framework.connect(connection, info, suppressed, moment.nanos());
+        framework.builtIn(builtIn);
         state.frameworks.connected(framework, connection);
         state.share(framework);
         LOG.info("framework {} subscribed for roles {}", framework, info.roles());

@@ -57,7 +57,8 @@ final class Intake {
                         return;
                     }
                     connections.add(number, listener);
-                    decide.accept((present, moment) -> present.subscribe(number, framework, suppressed, moment));
+                    decide.accept((present, moment) ->
+                            present.subscribe(number, framework, suppressed, listener.isBuiltIn(), moment));
                 },
                 () -> listener.onClosed("the master is overloaded or stopped"));
         return new FrameworkConnection(number);

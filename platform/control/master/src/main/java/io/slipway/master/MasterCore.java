@@ -84,8 +84,8 @@ final class MasterCore {
         agentRegistration.closed(connection);
     }
 
-    void subscribe(long connection, FrameworkInfo framework, Set<String> suppressed, Moment moment) {
-        subscriptions.subscribe(connection, framework, suppressed, moment);
+    void subscribe(long connection, FrameworkInfo framework, Set<String> suppressed, boolean builtIn, Moment moment) {
+        subscriptions.subscribe(connection, framework, suppressed, builtIn, moment);
     }
 
     void call(long connection, Call call, Moment moment) {
@@ -167,6 +167,7 @@ final class MasterCore {
         maintenance.tick(moment);
         offering.reservations().tick();
         offering.expire(moment);
+        state.rounds.tidy();
         priorities.tick(moment);
         offering.recallLoans(moment);
     }
@@ -244,7 +245,7 @@ final class MasterCore {
                         agentMonitor.heldBack()),
                 state.quotas.entrySet().stream()
                         .map(role -> new Gauges.RoleQuota(
-                                role.getKey(), role.getValue(), state.allocator.charged(role.getKey())))
+                                role.getKey(), role.getValue(), state.rounds.charged(role.getKey())))
                         .toList());
         gauges.set(use());
     }

@@ -15,6 +15,7 @@ import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
+import io.slipway.mesosapi.OfferRound;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.FromAgent.Pressure;
@@ -76,12 +77,17 @@ final class Offering {
 
     /** Offers what was allocated. */
     void offer(List<Grant> grants, Moment moment) {
+        if (grants.isEmpty()) {
+            return;
+        }
         Map<FrameworkId, List<Offer>> offers = new LinkedHashMap<>();
-        for (Grant grant : grants) {
-            Offer offer = offer(grant, null);
-            state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
-            offers.computeIfAbsent(offer.frameworkId(), unused -> new ArrayList<>())
-                    .add(offer);
+        for (OfferRounds.Round round : state.rounds.of(grants, moment)) {
+            for (Grant grant : round.grants()) {
+                Offer offer = offer(grant, null, round.terms());
+                state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
+                offers.computeIfAbsent(offer.frameworkId(), unused -> new ArrayList<>())
+                        .add(offer);
+            }
         }
         offers.forEach((id, list) -> {
             state.metrics.count("master.offers.sent", list.size());
@@ -91,7 +97,7 @@ final class Offering {
 
     /** Offers what was allocated for one task of a workload. */
     OfferId offerPromised(Grant grant, String workload, Moment moment) {
-        Offer offer = offer(grant, workload);
+        Offer offer = offer(grant, workload, OfferRound.NONE);
         state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
         state.metrics.count("master.offers.sent");
         state.out.send(
@@ -99,7 +105,7 @@ final class Offering {
         return offer.id();
     }
 
-    private Offer offer(Grant grant, @Nullable String promisedTo) {
+    private Offer offer(Grant grant, @Nullable String promisedTo, OfferRound round) {
         Agent agent = Objects.requireNonNull(state.agents.find(new AgentId(grant.agent())));
         return new Offer(
                 state.newOfferId(),
@@ -112,7 +118,8 @@ final class Offering {
                 state.tasks.executors(new FrameworkId(grant.holder().framework()), agent.id()),
                 state.maintenance.of(agent.info()),
                 reservations.claimedVolumes(grant.holder().framework(), agent.id()),
-                promisedTo);
+                promisedTo,
+                round);
     }
 
     /** Accepts offers: performs the operations, and frees the remaining resources. */
@@ -158,9 +165,14 @@ final class Offering {
                 launched |= taskFlow.launch(framework, agent, tasks(operation), left, moment);
             }
         }
-        boolean promised = taken.get(0).offer().promisedTo() != null;
-        giveBackRest(
-                framework, agent, left, promised ? new Filters(Duration.ZERO) : accept.filters(), launched, moment);
+        Offer first = taken.get(0).offer();
+        boolean widened = !first.round().allowance().isAny();
+        if (widened) {
+            state.rounds.spent(first, left.getOrDefault(first.role(), Resources.EMPTY));
+        }
+        // What the quota leaves for the rest is only known after the other offers of the round.
+        boolean again = widened || first.promisedTo() != null;
+        giveBackRest(framework, agent, left, again ? new Filters(Duration.ZERO) : accept.filters(), launched, moment);
     }
 
     private void giveBackRest(
@@ -193,8 +205,10 @@ final class Offering {
                 release(open); // without a filter: its other workloads have not been asked
                 continue;
             }
-            giveBack(framework, offer.agentId(), offer.role(), offer.resources(), refuse, moment);
-            state.allocator.declined(open.holder(), offer.agentId().value(), offer.resources(), moment.nanos());
+            Resources usable = state.rounds.usable(offer);
+            release(open);
+            refuse(open.holder(), offer.agentId(), usable, refuse, moment);
+            state.allocator.declined(open.holder(), offer.agentId().value(), usable, moment.nanos());
         }
     }
 

@@ -54,6 +54,7 @@ final class State {
     final OfferTable offers = new OfferTable();
     final TaskTable tasks = new TaskTable();
     final Allocator allocator;
+    final OfferRounds rounds = new OfferRounds(this);
     final PreemptibleTasks preemptible = new PreemptibleTasks(this);
     /** Agents that operators deactivated or drain. */
     final Map<AgentId, Deactivation> deactivations;

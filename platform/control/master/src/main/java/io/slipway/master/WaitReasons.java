@@ -1,6 +1,7 @@
 package io.slipway.master;
 
 import io.slipway.allocator.Holder;
+import io.slipway.allocator.Quota;
 import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.offers.OpenOffer;
@@ -76,7 +77,17 @@ final class WaitReasons {
         Map<String, String> reasons = new TreeMap<>();
         for (String role : framework.info().roles()) {
             if (!framework.suppressed().contains(role)) {
-                List<String> texts = new ArrayList<>(state.allocator.quotaReasons(role));
+                // For a moment, widened offers look as if they used up quotas.
+                List<String> texts = new ArrayList<>(
+                        state.rounds
+                                        .widened()
+                                        .anyMatch(offer -> !offer.round()
+                                                        .allowance()
+                                                        .open()
+                                                        .isEmpty()
+                                                || Quota.owner(offer.role()).equals(Quota.owner(role)))
+                                ? List.of()
+                                : state.allocator.quotaReasons(role));
                 texts.addAll(
                         state.allocator.loanReasons(new Holder(framework.id().value(), role)));
                 texts.addAll(heldByOthers(framework.id(), role));

@@ -68,6 +68,7 @@ final class MasterSession implements MasterConnection.Handler {
     private final Consumer<ApiEvent> events;
     private final Supplier<ReconcileLoop> reconcileLoop;
     private final Throttle publishing;
+    private final Predicate<Instance> departing;
     private final MasterConnection masterConnection;
     private final MasterResync masterResync;
     private final OfferProcessor offerProcessor;
@@ -84,7 +85,9 @@ final class MasterSession implements MasterConnection.Handler {
             Decisions decisions,
             Consumer<ApiEvent> events,
             Supplier<ReconcileLoop> reconcileLoop,
-            Throttle publishing) {
+            Throttle publishing,
+            Predicate<Instance> departing) {
+        this.departing = departing;
         this.config = context.config();
         this.loop = loop;
         this.ids = context.component().ids();
@@ -173,6 +176,11 @@ final class MasterSession implements MasterConnection.Handler {
                 Map.of());
         return new MasterConnection.Registration(
                 roles.borrows() ? framework.borrowing() : framework, roles.suppressed());
+    }
+
+    @Override
+    public boolean isBuiltIn() {
+        return true;
     }
 
     @Override
@@ -308,6 +316,8 @@ final class MasterSession implements MasterConnection.Handler {
                 launchQueue::isDelayed,
                 ids.random().nextInt(Integer.MAX_VALUE / 2),
                 restingPorts,
+                launchQueue.memory(),
+                departing,
                 launchQueue.stats(),
                 metrics);
         LaunchPlan launchPlan = LaunchPlan.plan(core, offers, loop.clock().now(), context);
@@ -318,6 +328,9 @@ final class MasterSession implements MasterConnection.Handler {
     /** Returns false if the decision failed. */
     private boolean launch(LaunchPlan launchPlan) {
         boolean decided = decisions.decideNow(builder -> withReply(launchPlan.decide(builder), true), false);
+        if (!launchPlan.deferred().isEmpty()) {
+            launchQueue.demand(launchPlan.deferred());
+        }
         reconcileLoop.get().soon();
         publishing.soon();
         return decided;
@@ -331,7 +344,10 @@ final class MasterSession implements MasterConnection.Handler {
     private void onUpdates(List<StatusUpdates.Report> reports) {
         reports.forEach(report -> {
             report.ref().ifPresent(masterResync::statusReceived);
-            report.ending(core).ifPresent(run -> restingPorts.add(run.agentId(), run.ports()));
+            report.ending(core).ifPresent(run -> {
+                restingPorts.add(run.agentId(), run.ports());
+                launchQueue.memory().ended(report.ref().orElseThrow().instance(), run, report.status());
+            });
             GoneAgents.connectedAgent(report.status()).ifPresent(masterResync::agentConnected);
         });
         for (int begin = 0; begin < reports.size(); ) {

@@ -91,7 +91,8 @@ final class Term {
         this.inPlace = new InPlaceChanges(core, gateway, roles, pulls, gate);
         this.everyNode = new EveryNode(loop, core, gateway, roles);
         this.decisions = new Decisions(context.shell(), inPlace, everyNode);
-        this.session = new MasterSession(context, loop, decisions, events, this::reconcileLoop, publishing);
+        this.session =
+                new MasterSession(context, loop, decisions, events, this::reconcileLoop, publishing, any -> false);
         this.reconcileLoop =
                 new ReconcileLoop(loop, core, session.launchQueue(), this::reconcileRound, publishing, loop::isOpen);
         this.taskKiller = new TaskKiller(loop, core, context.proxies(), session::call, events, component.events());

@@ -2,6 +2,7 @@ package io.slipway.simulation;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
@@ -11,6 +12,7 @@ import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -212,6 +214,13 @@ public final class Network {
             }
 
             @Override
+            public void preemptable(Demand demand, Map<AgentId, Resources> leaving, Consumer<Set<AgentId>> receiver) {
+                if (master.isUp()) {
+                    master.frameworks().preemptable(demand, leaving, receiver);
+                }
+            }
+
+            @Override
             public Optional<Headroom> headroom() {
                 return master.isUp() ? master.frameworks().headroom() : Optional.of(Headroom.NONE);
             }
@@ -280,6 +289,11 @@ public final class Network {
         /** For a partition-aware framework with a direct connection. */
         Recorder(SchedulerGateway.Listener listener) {
             this(listener, true);
+        }
+
+        @Override
+        public boolean isBuiltIn() {
+            return listener.isBuiltIn();
         }
 
         void sent(Event event) {

@@ -7,6 +7,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
@@ -23,6 +24,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskState;
 import io.slipway.placement.DataAccess;
 import io.slipway.placement.Match;
 import io.slipway.placement.Node;
@@ -125,14 +127,13 @@ public final class Launches {
         for (Run run : ready) {
             AppDefinition app = Objects.requireNonNull(apps.get(run.job()));
             pending.add(new PendingInstance(
-                    access.apply(app).restrict(Requirements.of(app, Set.of(Resources.UNRESERVED))), 0, null));
+                    access.apply(app).restrict(Requirements.of(app, Set.of(Resources.UNRESERVED))),
+                    0,
+                    null,
+                    DataUse.of(app).leftBehind().isEmpty() ? failedOn(run) : List.of(),
+                    false));
         }
-        List<OfferCapacity> free = offers.stream()
-                .map(offer -> new OfferCapacity(
-                        new Node(offer.agentId(), offer.hostname(), offer.attributes()),
-                        offer.role(),
-                        offer.resources()))
-                .toList();
+        List<OfferCapacity> free = offers.stream().map(OfferCapacity::of).toList();
         Plan plan = Placement.plan(
                 new PlacementInput(free, placed(changes, apps, free), Map.of(), Strategy.SPREAD, portSeed), pending);
         Map<Integer, List<TaskInfo>> launched = new TreeMap<>();
@@ -155,6 +156,16 @@ public final class Launches {
         });
 
         return reasons;
+    }
+
+    /** The agents of the last attempts that have failed, the latest first. */
+    private static List<AgentId> failedOn(Run run) {
+        return run.attempts().stream()
+                .filter(task -> task.state() == TaskState.TASK_FAILED && !task.preempted())
+                .sorted(Comparator.comparing(Attempt::launchedAt).reversed())
+                .map(Attempt::agentId)
+                .distinct()
+                .toList();
     }
 
     /** Where the jobs with preferences run already. Attributes are only known of agents that are offered. */

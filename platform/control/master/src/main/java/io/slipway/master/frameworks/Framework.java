@@ -27,6 +27,7 @@ public final class Framework {
     private long connection = NONE;
     private boolean recovered = true;
     private boolean answered;
+    private boolean builtIn;
     private final Instant registeredAt;
     private @Nullable Instant reregisteredAt;
     private @Nullable Instant disconnectedAt;
@@ -143,6 +144,15 @@ public final class Framework {
 
     public void terms(Call.PreemptionTerms latest) {
         terms = latest;
+    }
+
+    /** See {@link io.slipway.mesosapi.SchedulerGateway.Listener#isBuiltIn}. */
+    public boolean isBuiltIn() {
+        return builtIn;
+    }
+
+    public void builtIn(boolean latest) {
+        builtIn = latest;
     }
 
     public boolean isConnected() {

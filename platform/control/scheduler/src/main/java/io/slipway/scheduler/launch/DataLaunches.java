@@ -6,6 +6,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Offer;
+import io.slipway.placement.Allowances;
 import io.slipway.placement.DataAccess;
 import io.slipway.placement.Plan;
 import io.slipway.resources.Resources;
@@ -72,7 +73,7 @@ final class DataLaunches {
      * Claims disk for the named volumes of the launches on one offer, so that it counts for placement and quotas. A
      * volume for which none is left gets it at a later launch: its users must not stay down for that.
      */
-    List<Conversion> bookDisks(Offer offer, List<Plan.Assignment> assigned) {
+    List<Conversion> bookDisks(Offer offer, List<Plan.Assignment> assigned, Allowances allowances) {
         List<VolumeLocation> volumes = unbooked.stream()
                 .flatMap(id -> core.volumeTable().get(id).stream())
                 .filter(one -> one.index() == VolumeLocation.NO_INSTANCE
@@ -90,7 +91,8 @@ final class DataLaunches {
         for (VolumeLocation volume : volumes) {
             String id = Claims.booking(volume);
             Resources disk = Resources.scalar(Resources.DISK, (double) volume.sizeMb());
-            if (left.contains(disk)) {
+            if (allowances.cut(offer.round(), left).contains(disk)) {
+                allowances.charge(offer.round(), disk);
                 left = left.minus(disk);
                 Traits claimed = Traits.NONE.withClaim(
                         new Traits.Claim(offer.frameworkId().value(), offer.role(), id));

@@ -12,6 +12,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.Allowances;
 import io.slipway.placement.DataAccess;
 import io.slipway.placement.DataLocation;
 import io.slipway.placement.Match;
@@ -49,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -79,6 +81,8 @@ public final class LaunchPlan {
     private final Map<PathId, TaskFactory> factories = new HashMap<>();
     private final Map<PathId, Boolean> enforcing = new HashMap<>();
     private final Map<PathId, Resources> resources = new HashMap<>();
+    private final Allowances allowances = new Allowances();
+    private final Set<PathId> deferred = new TreeSet<>();
     private int next;
 
     /** The parameters of a plan, in addition to the core. */
@@ -90,6 +94,8 @@ public final class LaunchPlan {
             Predicate<RunSpec> delayed,
             int portSeed,
             RestingPorts resting,
+            PlacementMemory memory,
+            Predicate<Instance> departing,
             Map<PathId, OfferStats> stats,
             Metrics metrics) {}
 
@@ -114,6 +120,11 @@ public final class LaunchPlan {
     /** The offer statistics of the waiting apps after this plan. */
     public Map<PathId, OfferStats> stats() {
         return stats;
+    }
+
+    /** The apps that wait for better nodes than these offers had; empty until all offers are answered. */
+    public Set<PathId> deferred() {
+        return isDone() ? deferred : Set.of();
     }
 
     /** Whether every offer was accepted or declined. */
@@ -151,6 +162,7 @@ public final class LaunchPlan {
                                 id,
                                 context.defaultAcceptedRoles(),
                                 context.delayed(),
+                                context.departing(),
                                 () -> offers.stream().map(Offer::hostname))
                         .ifPresent(app -> {
                             waiting.put(id, app);
@@ -162,7 +174,7 @@ public final class LaunchPlan {
             return;
         }
         PlacementInput input = new PlacementInput(
-                capacities(),
+                capacities(waiting.keySet()),
                 placed,
                 reservedPorts(),
                 context.strategy(),
@@ -172,8 +184,7 @@ public final class LaunchPlan {
                 waiting.values().stream().map(one -> one.app().scheduling()));
         Plan plan = Placement.plan(
                 input, new Candidates(waiting, core.instances().waiting(id -> rank(waiting.get(id), ranking))));
-        plan.assignments()
-                .forEach(assignment -> assigned.get(assignment.offer()).add(assignment));
+        plan.assignments().forEach(assignment -> assign(assignment, now));
         updateStats(plan, now);
     }
 
@@ -210,7 +221,7 @@ public final class LaunchPlan {
                         && context.gate().obstacle(of.app(), instance).isEmpty()) {
                     resident = of.app().isResident();
                     candidates.add(new Candidate(of.app(), instance));
-                    return new PendingInstance(of.requirements(), instance.index(), dataLocation(of.app(), instance));
+                    return pending(of, instance);
                 }
             }
             return null;
@@ -224,22 +235,42 @@ public final class LaunchPlan {
         }
     }
 
-    private List<OfferCapacity> capacities() {
+    private List<OfferCapacity> capacities(Set<PathId> waiting) {
         List<OfferCapacity> capacities = new ArrayList<>();
-        for (Offer offer : offers) {
-            Node node = new Node(offer.agentId(), offer.hostname(), offer.attributes());
-            capacities.add(new OfferCapacity(node, offer.role(), offer.resources(), offer.claimedVolumes()));
+        offers.forEach(offer -> capacities.add(OfferCapacity.of(offer)));
+        if (waiting.stream().anyMatch(context.memory()::isPatient)) {
+            capacities.addAll(OfferCapacity.expectedAfter(offers));
         }
         return capacities;
     }
 
+    private PendingInstance pending(WaitingApp waiting, Instance instance) {
+        RunSpec app = waiting.app();
+        List<AgentId> failedOn = context.memory().failedOn(instance.id());
+        boolean choosy = app.instances() > 1 || !app.preferences().isEmpty() || !failedOn.isEmpty();
+        return new PendingInstance(
+                waiting.requirements(),
+                instance.index(),
+                dataLocation(app, instance),
+                failedOn,
+                choosy && context.memory().isPatient(app.id()));
+    }
+
+    private void assign(Plan.Assignment assignment, Instant now) {
+        Instance instance = candidates.get(assignment.instance()).instance();
+        if (assignment.offer() >= offers.size()) {
+            deferred.add(instance.app());
+            context.memory().deferred(instance.app());
+            return;
+        }
+        Offer offer = offers.get(assignment.offer());
+        assigned.get(assignment.offer()).add(assignment);
+        allowances.charge(offer.round(), assignment.fit().resources());
+        updateStats(instance, before -> before.used(offer, now));
+    }
+
     /** Updates the offer statistics of each waiting app. */
     private void updateStats(Plan plan, Instant now) {
-        for (Plan.Assignment assignment : plan.assignments()) {
-            updateStats(
-                    candidates.get(assignment.instance()).instance(),
-                    before -> before.used(offers.get(assignment.offer()), now));
-        }
         Set<PathId> done = new HashSet<>();
         for (Candidate candidate : candidates) {
             PlacementFailure refused = plan.failures().get(candidate.app().id());
@@ -333,7 +364,7 @@ public final class LaunchPlan {
         if (!tasks.isEmpty()) {
             operations.add(new Call.Operation.Launch(tasks));
         }
-        operations.addAll(data.bookDisks(offer, here));
+        operations.addAll(data.bookDisks(offer, here, allowances));
         return operations;
     }
 

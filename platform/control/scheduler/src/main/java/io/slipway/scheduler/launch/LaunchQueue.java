@@ -30,6 +30,7 @@ public final class LaunchQueue {
     private final BooleanSupplier leading;
     private Consumer<Set<PathId>> listener = changed -> {};
     private final LaunchBackoff backoff = new LaunchBackoff();
+    private final PlacementMemory memory;
     private final Set<PathId> apps = new TreeSet<>();
     private Map<PathId, OfferStats> stats = new TreeMap<>();
 
@@ -41,6 +42,7 @@ public final class LaunchQueue {
         this.roles = roles;
         this.offerDemand = offerDemand;
         this.leading = leading;
+        this.memory = new PlacementMemory(loop.clock()::nanoTime);
         EventLoop.Timer unused = loop.every(OfferDemand.REPEAT, () -> demand(apps));
     }
 
@@ -63,6 +65,7 @@ public final class LaunchQueue {
         } else {
             apps.remove(app);
             stats.remove(app);
+            memory.placed(app);
         }
     }
 
@@ -125,5 +128,9 @@ public final class LaunchQueue {
             core.runSpec(id).flatMap(app -> backoff.until(app, now)).ifPresent(until -> times.put(id, until));
         }
         return times;
+    }
+
+    public PlacementMemory memory() {
+        return memory;
     }
 }

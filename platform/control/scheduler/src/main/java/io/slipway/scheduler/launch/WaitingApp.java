@@ -24,9 +24,13 @@ import java.util.stream.Stream;
  * @param divided whether a release keeps two versions of it
  */
 public record WaitingApp(RunSpec app, Requirements requirements, List<Node> placed, boolean divided) {
+    /** Each plan counts the instances of an app, which is too slow for a larger one. That spreads by its size. */
+    private static final int COUNTED_MAX = 1000;
+
     /**
      * Empty if the app is in back-off, cannot get to its data, or was removed.
      *
+     * @param departing selects the instances that are being moved to another node
      * @param hosts of the agents that it could go to
      */
     public static Optional<WaitingApp> of(
@@ -35,13 +39,14 @@ public record WaitingApp(RunSpec app, Requirements requirements, List<Node> plac
             PathId id,
             Set<String> defaultRoles,
             Predicate<RunSpec> delayed,
+            Predicate<Instance> departing,
             Supplier<Stream<String>> hosts) {
         return toLaunch(core, id, delayed)
                 .filter(delayed.negate())
                 .filter(app -> gate.access(app).isOpen())
                 .map(app -> {
                     Requirements requirements = gate.access(app).restrict(Requirements.of(app, defaultRoles));
-                    List<Node> nodes = currentNodes(core, app);
+                    List<Node> nodes = currentNodes(core, app, departing);
                     return app.isResident() && UniqueHosts.applies(app, core.volumes(id), hosts)
                             ? new WaitingApp(
                                     app,
@@ -72,15 +77,16 @@ public record WaitingApp(RunSpec app, Requirements requirements, List<Node> plac
      * The nodes that count for the app's constraints. Instances of older versions do not count, because they are being
      * replaced.
      */
-    private static List<Node> currentNodes(SchedulerCore core, RunSpec app) {
+    public static List<Node> currentNodes(SchedulerCore core, RunSpec app, Predicate<Instance> departing) {
         if (app.scheduling().everyNode()) {
             return KillOrder.nodes(core.instances(app.id())); // a node never has two, whatever their versions
         }
-        if (app.constraints().isEmpty() && app.preferences().isEmpty()) {
+        if (app.constraints().isEmpty() && app.preferences().isEmpty() && app.instances() > COUNTED_MAX) {
             return List.of();
         }
         return KillOrder.nodes(core.instances(app.id()).stream()
                 .filter(instance -> instance.isActive()
+                        && !departing.test(instance)
                         && instance.configVersion().equals(app.versionInfo().lastConfigChangeAt()))
                 .toList());
     }

@@ -135,13 +135,14 @@ public final class AppPriorities implements PriorityReporter.Source {
         Supplier<Stream<String>> hosts = () ->
                 fleet.get().stream().flatMap(known -> known.agents().stream()).map(Fleet.Member::hostname);
         for (PathId id : new TreeSet<>(core.instances().waitingApps())) {
-            WaitingApp.of(core, gate, id, defaultRoles, delayed, hosts).ifPresent(waiting -> {
-                if (waiting.app().scheduling().preempts()) {
-                    demand(waiting, fleet).ifPresent(demands::add);
-                } else {
-                    otherRoles.addAll(waiting.requirements().roles().offers());
-                }
-            });
+            WaitingApp.of(core, gate, id, defaultRoles, delayed, any -> false, hosts)
+                    .ifPresent(waiting -> {
+                        if (waiting.app().scheduling().preempts()) {
+                            demand(waiting, fleet).ifPresent(demands::add);
+                        } else {
+                            otherRoles.addAll(waiting.requirements().roles().offers());
+                        }
+                    });
         }
         return new Call.Waiting(demands, otherRoles);
     }

@@ -1,0 +1,22 @@
+package io.slipway.mesosapi;
+
+import io.slipway.resources.Allowance;
+import io.slipway.resources.Attributes;
+import io.slipway.resources.Resources;
+import java.util.List;
+
+/**
+ * What the offers have in common that a {@linkplain SchedulerGateway.Listener#isBuiltIn built-in scheduler} gets for
+ * one role at one moment. It has no form in the HTTP API.
+ *
+ * @param number differs for each round of a master
+ * @param allowance how much may be launched on these offers together, which quotas have not cut
+ * @param elsewhere some agents with room that a later round is likely to offer
+ */
+public record OfferRound(long number, Allowance allowance, List<Spare> elsewhere) {
+    /** That of other offers. They are within quotas. */
+    public static final OfferRound NONE = new OfferRound(0, Allowance.ANY, List.of());
+
+    /** Resources that no task uses. They are offered to others, or the scheduler has declined them earlier. */
+    public record Spare(AgentId agent, String hostname, Attributes attributes, Resources resources) {}
+}
