@@ -226,6 +226,7 @@ public record AppDefinition(
     private AppDefinition sameBut(AppDefinition other) {
         return with().instances(other.instances)
                 .autoscale(other.autoscale)
+                .scheduling(scheduling.withBudgetOf(other.scheduling))
                 .version(other.version)
                 .versionInfo(other.versionInfo)
                 .build();

@@ -220,6 +220,11 @@ public record PodDefinition(
 
     private PodDefinition with(
             int count, @Nullable Autoscale policy, String newRole, Instant madeAt, VersionInfo info) {
+        return with(count, policy, scheduling, newRole, madeAt, info);
+    }
+
+    private PodDefinition with(
+            int count, @Nullable Autoscale policy, Scheduling rules, String newRole, Instant madeAt, VersionInfo info) {
         return new PodDefinition(
                 id,
                 labels,
@@ -239,7 +244,7 @@ public record PodDefinition(
                 executorResources,
                 newRole,
                 shared,
-                scheduling,
+                rules,
                 policy,
                 dependencies,
                 madeAt,
@@ -249,7 +254,13 @@ public record PodDefinition(
     @Override
     public boolean hasSameConfigAs(RunSpec other) {
         return other instanceof PodDefinition pod
-                && with(pod.instances, pod.autoscale, role, pod.version, pod.versionInfo)
+                && with(
+                                pod.instances,
+                                pod.autoscale,
+                                scheduling.withBudgetOf(pod.scheduling),
+                                role,
+                                pod.version,
+                                pod.versionInfo)
                         .equals(pod);
     }
 

@@ -40,6 +40,7 @@ public record ReleaseJob(
             "requirePorts",
             "autoscale",
             "everyNode",
+            "disruptionPercent",
             "residency",
             "upgradeStrategy",
             "unreachableStrategy",

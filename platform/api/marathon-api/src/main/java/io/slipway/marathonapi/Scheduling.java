@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param everyNode whether it runs once on each agent that it matches. Its number of instances is then 1, or 0 while it
  *     is suspended
  * @param preferences its soft constraints
+ * @param disruptionPercent how many of its instances may be down for drains, rebalancing and preemption
  */
 public record Scheduling(
         @Since(level = 2, feature = "a priority") OptionalInt priority,
@@ -29,9 +30,12 @@ public record Scheduling(
         @Since(level = 2, feature = "running on every node") boolean everyNode,
 
         @Since(level = 2, feature = "a placement preference")
-        List<Preference> preferences) {
+        List<Preference> preferences,
+
+        @Since(level = 3, feature = "a disruption budget") OptionalInt disruptionPercent) {
     /** As in Marathon. */
-    public static final Scheduling DEFAULT = new Scheduling(OptionalInt.empty(), false, false, List.of());
+    public static final Scheduling DEFAULT =
+            new Scheduling(OptionalInt.empty(), false, false, List.of(), OptionalInt.empty());
 
     /** The highest priority; the lowest is 0. */
     public static final int PRIORITY_MAX = 1000;
@@ -43,12 +47,17 @@ public record Scheduling(
 
     /** A copy with this priority. */
     public Scheduling withPriority(int other) {
-        return new Scheduling(OptionalInt.of(other), revocable, everyNode, preferences);
+        return new Scheduling(OptionalInt.of(other), revocable, everyNode, preferences, disruptionPercent);
     }
 
     /** A copy that may run on lent resources, or not. */
     public Scheduling withRevocable(boolean other) {
-        return new Scheduling(priority, other, everyNode, preferences);
+        return new Scheduling(priority, other, everyNode, preferences, disruptionPercent);
+    }
+
+    /** A copy with the budget of another, which is no part of what tasks run. */
+    Scheduling withBudgetOf(Scheduling other) {
+        return new Scheduling(priority, revocable, everyNode, preferences, other.disruptionPercent);
     }
 
     /** Reads the fields from an object that has others too. What is not valid gets its default. */
@@ -62,17 +71,24 @@ public record Scheduling(
             fields.wrong("priority", "is " + priority + "; expected 0 (lowest) to " + PRIORITY_MAX + " (highest)");
             priority = null;
         }
+        Integer percent = fields.integer("disruptionPercent");
+        if (percent != null && (percent < 0 || percent > 100)) {
+            fields.wrong("disruptionPercent", "is " + percent + "; expected 0 (no instance may be down) to 100 (all)");
+            percent = null;
+        }
         return new Scheduling(
                 priority == null ? OptionalInt.empty() : OptionalInt.of(priority),
                 fields.flagOrDefault("revocable"),
                 fields.flagOrDefault("everyNode"),
-                fields.objects("preferences", Preference::read));
+                fields.objects("preferences", Preference::read),
+                percent == null ? OptionalInt.empty() : OptionalInt.of(percent));
     }
 
     /** The fields that differ from their defaults. */
     public ObjectNode json() {
         ObjectNode json = AppJson.object();
         priority.ifPresent(value -> json.put("priority", value));
+        disruptionPercent.ifPresent(value -> json.put("disruptionPercent", value));
         if (revocable) {
             json.put("revocable", true);
         }

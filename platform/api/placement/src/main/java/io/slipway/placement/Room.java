@@ -59,6 +59,11 @@ public final class Room {
         return List.copyOf(nodes.values());
     }
 
+    /** Empty if the agent takes no tasks. */
+    public Optional<Node> node(AgentId agent) {
+        return Optional.ofNullable(nodes.get(agent));
+    }
+
     /** What no task uses of an agent, and its claims. */
     public Resources free(AgentId agent) {
         return free.getOrDefault(agent, Resources.EMPTY);

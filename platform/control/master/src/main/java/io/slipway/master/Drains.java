@@ -162,6 +162,12 @@ final class Drains {
             if (!task.state().terminal() && !Executors.isBusy(task, tasks)) {
                 candidates.add(new Candidate(ref(task), work(task)));
             }
+            Framework framework = state.frameworks.find(task.frameworkId());
+            if (framework != null
+                    && framework.isBuiltIn()
+                    && framework.terms().kept().contains(task.id())) {
+                pace.leaveToFramework(work(task));
+            }
         }
         for (Ref ref : pace.end(candidates, counts(candidates), moment.nanos())) {
             LOG.info("killing task {}: agent {} is being drained", ref.task(), agent);

@@ -17,6 +17,7 @@ import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Conversion;
+import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -31,6 +32,7 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.health.UnitHealth;
@@ -520,6 +522,12 @@ public final class Master implements MasterAccess, AutoCloseable {
         @Override
         public Optional<Headroom> headroom() {
             return Optional.of(headroom);
+        }
+
+        @Override
+        public void preemptable(Demand demand, Map<AgentId, Resources> leaving, Consumer<Set<AgentId>> receiver) {
+            var unused = query((present, moment) -> present.preemptable(demand, leaving, moment))
+                    .thenAccept(receiver);
         }
 
         @Override

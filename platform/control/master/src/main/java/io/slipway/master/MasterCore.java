@@ -14,6 +14,7 @@ import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
+import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -24,6 +25,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.metrics.Metrics;
 import java.util.Collections;
 import java.util.HashMap;
@@ -218,6 +220,10 @@ final class MasterCore {
 
     Prospect prospect(Moment moment) {
         return priorities.prospect(moment);
+    }
+
+    Set<AgentId> preemptable(Demand demand, Map<AgentId, Resources> leaving, Moment moment) {
+        return priorities.preemptable(demand, leaving, moment);
     }
 
     Headroom headroom() {

@@ -18,7 +18,6 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskPriority;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
-import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import java.time.Duration;
@@ -201,6 +200,7 @@ final class PreemptibleTasks {
         Instant since = terms.workingSince().getOrDefault(first.task.id(), first.since);
         return new Victim(
                 framework.id(),
+                first.task.agentId(),
                 ids,
                 first.priority.workload(),
                 first.task.info().role(),
@@ -252,13 +252,11 @@ final class PreemptibleTasks {
     /** Kills the victims whose notice is over. */
     void killDue(Moment moment) {
         for (Entry entry : going) {
-            Agent agent = state.connected(entry.task.agentId());
             boolean needed = !entry.killed || moment.nanos() >= entry.overdueNanos;
-            if (agent != null && needed && moment.nanos() >= entry.killNanos) {
+            if (needed && moment.nanos() >= entry.killNanos) {
                 entry.killed = true;
                 entry.killNanos = moment.nanos() + OVERDUE.toNanos();
-                state.out.send(
-                        agent, new ToAgent.Kill(entry.task.frameworkId(), entry.task.id(), bounded(entry.task, null)));
+                state.kill(entry.task, bounded(entry.task, null));
             }
         }
     }

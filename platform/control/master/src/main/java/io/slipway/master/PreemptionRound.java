@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds room for waiting tasks, one demand after the other. Room that is free or offered comes first: it is counted,
@@ -44,6 +45,9 @@ final class PreemptionRound {
     private final QuotaLedger quotas;
     private final Protections protections;
     private final List<Site> sites = new ArrayList<>();
+
+    /** The results of {@link Victims#forLimit} since the last choice. */
+    private final Map<Need, List<Victim>> forLimit = new HashMap<>();
 
     private static final class Site {
         final Agent agent;
@@ -158,11 +162,20 @@ final class PreemptionRound {
     private Optional<Option> withVictims(Site site, List<Need> needs, Waiter waiter) {
         List<Victim> lower = candidates(site, waiter);
         return needs.stream()
-                .flatMap(need ->
-                        Victims.choose(need, site.expected, quotas, lower, some -> protections.allow(need, some))
-                                .map(victims -> option(site, need, victims))
-                                .stream())
+                .flatMap(need -> Victims.choose(
+                        need, site.expected, quotas, lower, ofRole(need, waiter), some -> protections.allow(need, some))
+                        .map(victims -> option(site, need, victims))
+                        .stream())
                 .min(Option.BEST);
+    }
+
+    private List<Victim> ofRole(Need need, Waiter waiter) {
+        return forLimit.computeIfAbsent(
+                need, any -> Victims.forLimit(need, quotas, everywhere(waiter), some -> protections.allow(need, some)));
+    }
+
+    private Stream<Victim> everywhere(Waiter waiter) {
+        return sites.stream().flatMap(site -> candidates(site, waiter).stream());
     }
 
     private static Option option(Site site, Need need, List<Victim> victims) {
@@ -187,9 +200,19 @@ final class PreemptionRound {
     private void take(Waiter waiter, Option option) {
         Site site = option.site;
         Resources freed = Resources.EMPTY;
+        forLimit.clear();
         for (Victim victim : option.victims) {
-            state.preemptible.preempt(site.agent, victim, waiter.demand(), moment);
-            freed = freed.plus(victim.resources());
+            Site own = sites.stream()
+                    .filter(one -> one.agent.id().equals(victim.agent()))
+                    .findFirst()
+                    .orElseThrow();
+            state.preemptible.preempt(own.agent, victim, waiter.demand(), moment);
+            if (own == site) {
+                freed = freed.plus(victim.resources());
+            } else {
+                own.expected = own.expected.plus(victim.resources());
+                quotas.free(victim.resources(), 1);
+            }
             quotas.charge(victim.role(), victim.resources(), -1);
             protections.lose(victim);
         }
@@ -203,7 +226,9 @@ final class PreemptionRound {
         if (!option.victims.isEmpty()
                 || (!promises.hasPlenty(waiter, site.agent.id())
                         && (option.delayed || isStalled(waiter, site.agent)))) {
-            long until = state.preemptible.overdueNanos(site.agent.id(), moment);
+            long until = option.victims.stream()
+                    .mapToLong(victim -> state.preemptible.overdueNanos(victim.agent(), moment))
+                    .reduce(state.preemptible.overdueNanos(site.agent.id(), moment), Math::max);
             promises.add(
                     new Promises.Promise(waiter, site.agent, option.need.role(), taken, option.victims, until),
                     site.expected);
@@ -228,7 +253,13 @@ final class PreemptionRound {
                         .isPresent()) {
                     return protection(
                             need,
-                            Victims.choose(need, site.expected, quotas, lower, any -> true)
+                            Victims.choose(
+                                            need,
+                                            site.expected,
+                                            quotas,
+                                            lower,
+                                            Victims.forLimit(need, quotas, everywhere(waiter), any -> true),
+                                            any -> true)
                                     .orElse(List.of()));
                 }
             }
@@ -241,7 +272,7 @@ final class PreemptionRound {
         Victim needed = protections.indispensable(victims);
         if (needed != null) {
             return "could preempt " + needed.workload()
-                    + ", but that cannot spare more instances; see its minimumHealthCapacity";
+                    + ", but that cannot spare more instances; see its minimumHealthCapacity or disruptionPercent";
         }
         Victim guaranteed = protections.guaranteed(need, victims);
         return guaranteed == null

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -352,5 +353,18 @@ final class Priorities {
 
     Prospect prospect(Moment moment) {
         return new PreemptionRound(state, offering, promises, moment).prospect();
+    }
+
+    /** See {@link io.slipway.mesosapi.SchedulerGateway#preemptable}. */
+    Set<AgentId> preemptable(Demand demand, Map<AgentId, Resources> leaving, Moment moment) {
+        Prospect prospect = prospect(moment);
+        Set<AgentId> found = new HashSet<>();
+        leaving.forEach((id, resources) -> {
+            Agent agent = state.connected(id);
+            if (agent != null && prospect.hasVictims(demand, id, promises.left(agent, List.of()), resources)) {
+                found.add(id);
+            }
+        });
+        return found;
     }
 }

@@ -1,10 +1,14 @@
 package io.slipway.scheduler;
 
 import io.slipway.marathonapi.JobRunner;
+import io.slipway.marathonapi.PathId;
 import io.slipway.placement.VolumeGuests;
 import io.slipway.scheduler.analysis.Probes;
+import io.slipway.scheduler.deployment.DisruptionBudget;
 import io.slipway.scheduler.inplace.ImagePuller;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** How the scheduler reaches the components that its master starts after it. Thread-safe. */
@@ -14,4 +18,11 @@ final class Connectors {
     volatile @Nullable JobRunner jobs;
 
     volatile Optional<VolumeGuests> guests = Optional.empty();
+
+    volatile ToIntFunction<PathId> protectedPercent = app -> 100;
+    volatile BooleanSupplier founding = () -> false;
+
+    DisruptionBudget budget(PathId app) {
+        return new DisruptionBudget(protectedPercent.applyAsInt(app));
+    }
 }

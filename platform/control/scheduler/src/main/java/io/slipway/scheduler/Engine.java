@@ -20,6 +20,7 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.RestingPorts;
+import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.SnapshotPublisher;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -130,6 +132,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
                                 job,
                                 () -> published.snapshot().volumes(),
                                 published.snapshot().framework());
+    }
+
+    /** Empty on a follower. Any thread. */
+    Optional<Moves> moves() {
+        return Optional.ofNullable(term).map(Term::moves);
     }
 
     private void inTerm(Consumer<Term> action) {

@@ -58,6 +58,8 @@ final class MasterSession implements MasterConnection.Handler {
     /** After this time, task reconciliation with a new master is complete. */
     private static final Duration RECONCILIATION_TIME = Duration.ofSeconds(5);
 
+    private static final Duration BUDGET_CHECK_INTERVAL = Duration.ofSeconds(5);
+
     private final SchedulerConfig config;
     private final EventLoop loop;
     private final Ids ids;
@@ -109,8 +111,10 @@ final class MasterSession implements MasterConnection.Handler {
                 decisions.inPlace().data(),
                 config.defaultAcceptedRoles(),
                 launchQueue::isDelayed,
+                context.connectors()::budget,
                 source -> new PriorityReporter(loop, context.gateway(), source, this::sendInOrder));
         launchQueue.onChange(priorities::changed);
+        EventLoop.Timer unused = loop.every(BUDGET_CHECK_INTERVAL, priorities::checkBudgets);
     }
 
     void open() {

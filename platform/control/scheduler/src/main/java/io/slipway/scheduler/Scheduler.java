@@ -12,6 +12,7 @@ import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.placement.VolumeGuests;
@@ -27,6 +28,8 @@ import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.moves.AppSpread;
+import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.operations.AppOperations;
 import io.slipway.scheduler.operations.Deployer;
 import io.slipway.scheduler.operations.GroupOperations;
@@ -45,8 +48,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -137,6 +142,37 @@ public final class Scheduler implements AutoCloseable {
     public CompletableFuture<Outlook> outlook(UnaryOperator<Group> change) {
         return engine.submit(builder ->
                 Decision.reply(Outlook.of(builder.core(), change, config.defaultAcceptedRoles(), config.placement())));
+    }
+
+    /** See {@link Moves#report}. */
+    public CompletableFuture<Moves.SpreadReport> spread(Fleet fleet, PathId path, boolean rebalance) {
+        return engine.submit(
+                builder -> Decision.reply(engine.moves().orElseThrow().report(fleet, path, rebalance)));
+    }
+
+    /** See {@link Moves#lost}. */
+    public Optional<List<AppSpread>> lostSpreads() {
+        return engine.moves().flatMap(Moves::lost);
+    }
+
+    /** Sets whether a lost spread is repaired without a request. */
+    public CompletableFuture<Boolean> rebalanceAutomatically(boolean on) {
+        return engine.submit(builder -> {
+            if (builder.core().rebalances() != on) {
+                builder.record(new Entry.RebalancingSet(on));
+            }
+            return builder.decide(on);
+        });
+    }
+
+    /** Lets a new cluster rebalance automatically. Call it before the log starts. */
+    public void rebalanceIfFounding(BooleanSupplier founding) {
+        engine.connectors().founding = founding;
+    }
+
+    /** Sets where the scheduler learns how much of an app a policy lets it protect from disruptions. */
+    public void boundBudgetsWith(ToIntFunction<PathId> protectedPercent) {
+        engine.connectors().protectedPercent = protectedPercent;
     }
 
     /** Makes a decision about persistent volumes. */

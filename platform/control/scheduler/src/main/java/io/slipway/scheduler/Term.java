@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.component.ComponentContext;
@@ -18,6 +19,7 @@ import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.reconcile.DeploymentReconciler;
 import io.slipway.scheduler.reconcile.ReconcileLoop;
 import io.slipway.scheduler.reconcile.Throttle;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -63,6 +66,8 @@ final class Term {
     private final InPlaceChanges inPlace;
     private final EveryNode everyNode;
     private final Decisions decisions;
+    private final Moves moves;
+    private final BooleanSupplier founding;
     private final MasterSession session;
     private final ReconcileLoop reconcileLoop;
     private final TaskKiller taskKiller;
@@ -91,8 +96,11 @@ final class Term {
         this.inPlace = new InPlaceChanges(core, gateway, roles, pulls, gate);
         this.everyNode = new EveryNode(loop, core, gateway, roles);
         this.decisions = new Decisions(context.shell(), inPlace, everyNode);
-        this.session =
-                new MasterSession(context, loop, decisions, events, this::reconcileLoop, publishing, any -> false);
+        this.founding = connectors.founding;
+        this.moves =
+                new Moves(core, loop.clock(), gate, roles, context.config().placement(), connectors::budget, this::owe);
+        this.session = new MasterSession(
+                context, loop, decisions, events, this::reconcileLoop, publishing, moves::isDeparting);
         this.reconcileLoop =
                 new ReconcileLoop(loop, core, session.launchQueue(), this::reconcileRound, publishing, loop::isOpen);
         this.taskKiller = new TaskKiller(loop, core, context.proxies(), session::call, events, component.events());
@@ -112,6 +120,11 @@ final class Term {
     /** @param hold start and stop nothing until this is called again without it */
     void begin(boolean hold) {
         held = hold;
+        if (founding.getAsBoolean()
+                && core.frameworkId() == null
+                && decisions.shell().formatLevel() >= Entry.RebalancingSet.LEVEL) {
+            decisions.make(builder -> builder.record(new Entry.RebalancingSet(true)));
+        }
         reconcileLoop.begin();
         taskKiller.begin();
         reconcileLoop.run(core.everyApp());
@@ -189,7 +202,7 @@ final class Term {
             checkVolumes();
         }
         return decisions.decideNow(
-                builder -> DeploymentReconciler.round(builder, apps, deployments, connectedAt, ids),
+                builder -> DeploymentReconciler.round(builder, apps, deployments, moves::needsExtra, connectedAt, ids),
                 DeploymentReconciler.Left.NOTHING);
     }
 
@@ -209,8 +222,28 @@ final class Term {
         }
     }
 
+    /** Any thread. */
+    Moves moves() {
+        return moves;
+    }
+
+    private void owe(PathId app) {
+        session.launchQueue().memory().owe(app);
+    }
+
+    private void move(Fleet fleet) {
+        Set<PathId> changed = decisions.decideNow(builder -> builder.decide(moves.step(builder, fleet)), Set.of());
+        if (!changed.isEmpty()) {
+            reconcileLoop.run(changed);
+            publishing.soon();
+        }
+    }
+
     private void checkAgents() {
         checkVolumes();
+        if (session.knowsAllTasks() && moves.isDue()) {
+            gateway.fleet(fleet -> loop.execute(() -> move(fleet)));
+        }
         if (!held) {
             everyNode.refresh(apps -> {
                 reconcileLoop.run(apps);

@@ -3,6 +3,7 @@ package io.slipway.scheduler;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
+import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
@@ -108,6 +109,11 @@ final class FakeMaster implements SchedulerGateway {
             free.put(agent.id, offers.free(agent));
         });
         receiver.accept(new Fleet(members, new Headroom(free, quotas), true));
+    }
+
+    @Override
+    public void preemptable(Demand demand, Map<AgentId, Resources> leaving, Consumer<Set<AgentId>> receiver) {
+        receiver.accept(leaving.keySet());
     }
 
     private void subscribed(FrameworkInfo info, Set<String> suppressedRoles, Line fresh) {

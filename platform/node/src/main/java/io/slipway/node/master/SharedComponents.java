@@ -80,6 +80,8 @@ record SharedComponents(
         EventHub hub = eventHub(process);
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
+        scheduler.boundBudgetsWith(app -> policies.state().protectedPercent(app));
+        scheduler.rebalanceIfFounding(base.raft()::isFounding);
         Jobs jobs = Jobs.start(jobs(config, scheduler), base.component("jobs"), log, master.schedulerGateway());
         MarathonApi marathon = new MarathonApi(
                 scheduler.api(), hub, info(config, config.scheduler()), process.metrics(), process.clock());

@@ -69,6 +69,7 @@ public record Permit(Power power, String value) {
                 value.startsWith("/") && !leavesFolder(value) ? null : "an absolute path without '..'";
             case PRIORITY ->
                 value.matches("[0-9]{1,4}") && Integer.parseInt(value) <= PRIORITY_MAX ? null : "0 to " + PRIORITY_MAX;
+            case PROTECTED -> value.matches("[0-9]{1,2}|100") ? null : "a percentage from 0 to 100";
             case UNLIMITED -> value.matches("cpus|mem") ? null : "cpus or mem";
             case HOST_NAMESPACE ->
                 value.matches("pid|ipc|uts|userns|cgroupns|network|container")
@@ -113,7 +114,7 @@ public record Permit(Power power, String value) {
             case HOST_PATH, HOST_PATH_RO, DEVICE, REGISTRY -> value.equals("/") || other.startsWith(value + "/");
             case PARAMETER -> other.startsWith(value + ":");
             case VOLUME, NETWORK -> value.endsWith("*") && other.startsWith(value.substring(0, value.length() - 1));
-            case PRIORITY -> !other.isEmpty() && Integer.parseInt(other) <= Integer.parseInt(value);
+            case PRIORITY, PROTECTED -> !other.isEmpty() && Integer.parseInt(other) <= Integer.parseInt(value);
             default -> false;
         };
     }

@@ -51,6 +51,18 @@ public record PolicyState(boolean enforces, boolean hidesDefinitions, Persistent
                 .orElse(Baseline.STORAGE_MB);
     }
 
+    /** The highest percentage of its instances that an app at this path can protect from disruptions. */
+    public int protectedPercent(PathId path) {
+        int percent = 100;
+        while (enforces
+                && percent > 0
+                && !ruling(path, new Permit(Power.PROTECTED, String.valueOf(percent)))
+                        .orElse(true)) {
+            percent--;
+        }
+        return percent;
+    }
+
     public PolicyState withSwitches(boolean enforce, boolean hide) {
         return new PolicyState(enforce, hide, policies);
     }

@@ -26,7 +26,9 @@ public enum Power {
     PRIORITY("500", "the priority"),
     NO_PRIORITY("", "to run without a priority"),
     @Since(level = 3, feature = "the power cluster-origin")
-    CLUSTER_ORIGIN("", "to show pages at the address of the cluster's API");
+    CLUSTER_ORIGIN("", "to show pages at the address of the cluster's API"),
+    @Since(level = 3, feature = "the power protected")
+    PROTECTED("50", "to protect this percentage of its instances:");
 
     private final String example;
     private final String wish;
@@ -39,6 +41,11 @@ public enum Power {
     /** Its name in commands, the API and the log. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether its value is a number, and a rule that allows one sets the highest. */
+    boolean isLevel() {
+        return this == PRIORITY || this == PROTECTED;
     }
 
     /** A valid value; empty if it takes none. */

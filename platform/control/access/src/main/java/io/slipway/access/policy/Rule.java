@@ -6,7 +6,7 @@ import java.util.Optional;
 public record Rule(boolean allow, Permit permit) {
     /** Whether it allows what is wanted; empty if it says nothing about that. An allowed priority is the highest. */
     Optional<Boolean> decide(Permit wanted) {
-        if (permit.power() == Power.PRIORITY && wanted.power() == Power.PRIORITY) {
+        if (permit.power().isLevel() && wanted.power() == permit.power()) {
             if (allow) {
                 return Optional.of(permit.covers(wanted));
             }
@@ -17,7 +17,7 @@ public record Rule(boolean allow, Permit permit) {
 
     /** Whether it takes the place of an earlier rule of its path. */
     boolean replaces(Rule earlier) {
-        if (permit.power() == Power.PRIORITY && earlier.permit.power() == Power.PRIORITY) {
+        if (permit.power().isLevel() && earlier.permit.power() == permit.power()) {
             return allow || permit.value().isEmpty() || permit.equals(earlier.permit);
         }
         return permit.covers(earlier.permit);

@@ -43,7 +43,7 @@ public final class JobApp {
         ObjectNode json = AppJson.write(app);
         ObjectNode run = json.deepCopy()
                 .retain(OF_RUN)
-                .remove(List.of("networks", "everyNode"))
+                .remove(List.of("networks", "everyNode", "disruptionPercent"))
                 .put("maxLaunchDelay", Integer.MAX_VALUE);
         run.putObject("restart").put("policy", RunTemplate.Restart.NEVER.name());
         run.set("artifacts", json.withArrayProperty("fetch"));

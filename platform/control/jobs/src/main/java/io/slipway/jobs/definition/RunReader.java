@@ -12,6 +12,7 @@ import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.mesosapi.CommandSecrets;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Reads the object {@code run} of a job, with the defaults of Metronome. Refuses what would change what runs and is not
@@ -181,9 +182,9 @@ final class RunReader {
 
     private void scheduling() {
         additions("Scheduling");
-        if (run.has("everyNode")) {
-            fields.wrong("everyNode", "is for apps and pods: a run of a job has one task");
-        }
+        Stream.of("everyNode", "disruptionPercent")
+                .filter(run::has)
+                .forEach(name -> fields.wrong(name, "is for apps and pods: a run of a job has one task"));
     }
 
     /** Copies the fields of a part that jobs share with apps, if they are set. {@link JobApp} checks the values. */

@@ -5,9 +5,11 @@ import io.slipway.mesosapi.TaskId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class DrainPace {
     private final long noticeOverNanos;
     private final long deadlineNanos;
     private final Map<Work, Wanted> wanted = new HashMap<>();
+    private final Set<Work> movedByFramework = new HashSet<>();
     private final Map<Ref, Ending> endings = new HashMap<>();
 
     /** The tasks of one framework with the same name. */
@@ -111,6 +114,11 @@ public final class DrainPace {
         return kills;
     }
 
+    /** The framework of this workload stops its tasks itself, once it knows that their replacements fit. */
+    public void leaveToFramework(Work work) {
+        movedByFramework.add(work);
+    }
+
     /** Whether the task is being killed. */
     public boolean isEnding(Ref ref) {
         return endings.containsKey(ref);
@@ -121,6 +129,9 @@ public final class DrainPace {
         Wanted of = wanted.get(task.work());
         if (isEnding(task.ref())) {
             return "is being killed";
+        }
+        if (movedByFramework.contains(task.work())) {
+            return "waits until its framework has replaced it";
         }
         if (of == null || of.missingSinceNanos != null || isAnyUnderWay(task.work())) {
             return "waits until the previous one is replaced";
@@ -162,6 +173,9 @@ public final class DrainPace {
     private boolean mayEnd(Work work, long nowNanos) {
         if (nowNanos >= deadlineNanos) {
             return true;
+        }
+        if (movedByFramework.contains(work)) {
+            return false;
         }
         Wanted of = Objects.requireNonNull(wanted.get(work), "every workload has a wanted number");
         if (of.missingSinceNanos != null || isAnyUnderWay(work) || underWay(nowNanos) >= maxParallel) {

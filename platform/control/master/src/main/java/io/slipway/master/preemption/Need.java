@@ -10,6 +10,7 @@ import io.slipway.resources.Roles;
 import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,18 @@ public final class Need {
             at += PER_SCALAR;
         }
         return row;
+    }
+
+    /** How much less is missing without a victim on another agent, which only frees some of the role's limit. */
+    long[] gainElsewhere(Victim victim) {
+        long[] row = gain(victim);
+        Arrays.setAll(row, at -> at >= SCALARS && (at - SCALARS) % PER_SCALAR == IN_LIMIT ? row[at] : 0);
+        return row;
+    }
+
+    /** Whether the role's limit leaves too little for the task. */
+    public boolean exceedsLimit(QuotaLedger quotas) {
+        return scalars.stream().anyMatch(wanted -> quotas.overLimit(role, wanted.name(), wanted.milli()) > 0);
     }
 
     public boolean sharesQuotaWith(Victim victim) {

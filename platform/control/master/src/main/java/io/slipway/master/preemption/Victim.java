@@ -1,5 +1,6 @@
 package io.slipway.master.preemption;
 
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.resources.Resources;
@@ -13,6 +14,7 @@ import java.util.List;
  */
 public record Victim(
         FrameworkId framework,
+        AgentId agent,
         List<TaskId> tasks,
         String workload,
         String role,

@@ -7,15 +7,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the victims on one agent with the least {@link Cost}. That is a knapsack problem, so it starts with two
+ * Chooses the victims for one task with the least {@link Cost}. That is a knapsack problem, so it starts with two
  * greedy answers, the cheapest first and the largest first, and improves on them for a limited number of steps. The
  * answer is the best one for up to 8 candidates, and never has a victim that it could do without.
  */
 public final class Victims {
     private static final int STEPS_MAX = 256;
+    private static final int ELSEWHERE_MAX = 64;
 
     private final long[] missing;
     private final List<Candidate> candidates = new ArrayList<>();
@@ -63,13 +65,23 @@ public final class Victims {
             @Nullable QuotaLedger quotas,
             List<Victim> lower,
             Predicate<List<Victim>> allowed) {
+        return choose(need, free, quotas, lower, List.of(), allowed);
+    }
+
+    /** @param ofRole the result of {@link #forLimit}; those that are not in {@code lower} are on other agents */
+    public static Optional<List<Victim>> choose(
+            Need need,
+            Resources free,
+            @Nullable QuotaLedger quotas,
+            List<Victim> lower,
+            List<Victim> ofRole,
+            Predicate<List<Victim>> allowed) {
         Victims search = new Victims(need.missing(free, quotas), allowed);
-        for (Victim victim : lower) {
-            Candidate candidate = new Candidate(victim, need.gain(victim));
-            if (candidate.coverage(search.missing) > 0 && allowed.test(List.of(victim))) {
-                search.candidates.add(candidate);
-            }
-        }
+        lower.forEach(victim -> search.add(new Candidate(victim, need.gain(victim))));
+        ofRole.stream()
+                .filter(victim ->
+                        lower.isEmpty() || !victim.agent().equals(lower.get(0).agent()))
+                .forEach(victim -> search.add(new Candidate(victim, need.gainElsewhere(victim))));
         if (!Need.isMet(search.missingWithout(search.candidates))) {
             return Optional.empty();
         }
@@ -78,6 +90,23 @@ public final class Victims {
         search.greedy(true);
         search.improve(new ArrayList<>(), Cost.NONE, 0);
         return Optional.ofNullable(search.best).map(Victims::victims);
+    }
+
+    /** The cheapest tasks on any agent whose end makes room in the role's limit; none if that has enough. */
+    public static List<Victim> forLimit(
+            Need need, QuotaLedger quotas, Stream<Victim> lower, Predicate<List<Victim>> allowed) {
+        return need.exceedsLimit(quotas)
+                ? lower.filter(victim -> need.sharesQuotaWith(victim) && allowed.test(List.of(victim)))
+                        .sorted(Comparator.comparing(Victim::cost))
+                        .limit(ELSEWHERE_MAX)
+                        .toList()
+                : List.of();
+    }
+
+    private void add(Candidate candidate) {
+        if (candidate.coverage(missing) > 0 && allowed.test(List.of(candidate.victim))) {
+            candidates.add(candidate);
+        }
     }
 
     private void greedy(boolean largestFirst) {

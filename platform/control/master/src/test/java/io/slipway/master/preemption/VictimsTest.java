@@ -2,6 +2,7 @@ package io.slipway.master.preemption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
@@ -19,6 +20,7 @@ class VictimsTest {
     private static Victim victim(String name, int priority, String resources, Victim.Activity activity, int seconds) {
         return new Victim(
                 new FrameworkId("f"),
+                new AgentId("a"),
                 List.of(new TaskId(name)),
                 name,
                 "*",

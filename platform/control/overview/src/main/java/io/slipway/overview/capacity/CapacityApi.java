@@ -23,6 +23,7 @@ import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.overview.OverviewApi;
 import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.moves.Moves;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,8 @@ import java.util.function.UnaryOperator;
 /** {@code /slipway/v1/capacity}; see {@code docs/cluster/capacity.md}. Thread-safe; nothing is worked out on a loop. */
 public final class CapacityApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/capacity";
+
+    private static final Parameter WITHIN = Parameter.text("path", "An app, pod or group. Without it, all.");
 
     private static final Routes<CapacityApi> ROUTES = Routes.of(
             Route.of("getCapacity", "GET", PATH, Need.VIEW, "Returns what is booked and used.")
@@ -48,7 +51,21 @@ public final class CapacityApi implements HttpHandler {
                     .query(Parameter.flag("staged", "Count old and new instances, as in a blue-green release."))
                     .reads("App|Pod|Group|Job")
                     .returns(200, Verdict.class)
-                    .by((api, request, path) -> api.fit(request)));
+                    .by((api, request, path) -> api.fit(request)),
+            Route.of("getSpread", "GET", PATH + "/spread", Need.VIEW, "Lists the apps that are not spread evenly.")
+                    .shows(Shows.OWN)
+                    .query(WITHIN)
+                    .returns(200, Moves.SpreadReport.class)
+                    .by((api, request, path) -> api.spread(request, false)),
+            Route.of("rebalance", "POST", PATH + "/spread", Need.CHANGE, "Begins to spread apps evenly.")
+                    .about((request, path) -> List.of(within(request).toString()))
+                    .query(WITHIN)
+                    .returns(200, Moves.SpreadReport.class)
+                    .by((api, request, path) -> api.spread(request, true)),
+            Route.of("setRebalancing", "PUT", PATH + "/spread", Need.OPERATE, "Switches automatic rebalancing.")
+                    .query(Parameter.flag("automatic", "Whether a lost spread is repaired without a request."))
+                    .returns(200, Moves.SpreadReport.class)
+                    .by((api, request, path) -> api.setRebalancing(request)));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("capacity", PATH).serves(ROUTES);
@@ -109,6 +126,28 @@ public final class CapacityApi implements HttpHandler {
             return json(new Verdict(all.stream().allMatch(Fit::fits), all))
                     .withWarnings(warnings.stream().limit(WARNINGS_MAX).toList());
         });
+    }
+
+    private static PathId within(HttpRequest request) {
+        return PathId.absolute(request.query().first("path").orElse("/"));
+    }
+
+    private CompletionStage<HttpResponse> spread(HttpRequest request, boolean rebalance) {
+        return master.fleet()
+                .thenCompose(fleet -> scheduler.spread(fleet, within(request), rebalance))
+                .thenApply(all -> json(new Moves.SpreadReport(
+                        all.automatic(),
+                        all.apps().stream()
+                                .filter(app -> Sight.of(request).sees(app.id()))
+                                .toList())));
+    }
+
+    private CompletionStage<HttpResponse> setRebalancing(HttpRequest request) {
+        String value = request.query().first("automatic").orElse("");
+        if (!value.matches("true|false")) {
+            throw ApiError.badRequest("automatic '" + value + "': expected true or false");
+        }
+        return scheduler.rebalanceAutomatically(value.equals("true")).thenCompose(done -> spread(request, false));
     }
 
     private CompletableFuture<ClusterState> state(UnaryOperator<Group> change) {

@@ -121,14 +121,15 @@ final class Trial {
     /** Returns false, and spares the victims, if something else than resources keeps the instance from the node. */
     private boolean take(PendingInstance instance, Option option) {
         List<Room.Seat> seats = option.victims.stream()
-                .map(victim -> new Room.Seat(option.node, victim.role(), victim.resources()))
+                .map(victim ->
+                        new Room.Seat(room.node(victim.agent()).orElse(option.node), victim.role(), victim.resources()))
                 .toList();
         seats.forEach(this::stop);
         if (!place(instance, 1, List.of(option.node)).isEmpty()) {
             seats.forEach(this::resume);
             return false;
         }
-        prospect.remove(option.node.agentId(), option.victims);
+        prospect.remove(option.victims);
         option.victims.forEach(victim -> preempted.merge(victim.workload(), 1, Integer::sum));
         return true;
     }

@@ -19,7 +19,7 @@ public final class Versions {
     public enum Change {
         /** No difference. */
         NONE,
-        /** Only the number of instances differs, or how it is autoscaled. */
+        /** Only the number of instances differs, how it is autoscaled, or its disruption budget. */
         SCALING,
         /** What its tasks run differs. */
         CONFIG
@@ -30,7 +30,8 @@ public final class Versions {
         if (before == null || !before.hasSameConfigAs(after)) {
             return Change.CONFIG;
         }
-        boolean samePolicy = Objects.equals(before.autoscale(), after.autoscale());
+        boolean samePolicy = Objects.equals(before.autoscale(), after.autoscale())
+                && before.scheduling().equals(after.scheduling());
         return samePolicy && before.instances() == after.instances() ? Change.NONE : Change.SCALING;
     }
 

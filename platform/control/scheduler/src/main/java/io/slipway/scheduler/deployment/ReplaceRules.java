@@ -84,6 +84,11 @@ public record ReplaceRules(int start, int stop) {
         return (int) Math.ceil(app.instances() * app.upgradeStrategy().minimumHealthCapacity() - 1e-9);
     }
 
+    /** Whether a further instance may start while all serve. */
+    public static boolean allowsExtra(RunSpec app) {
+        return of(app, new Count(app.instances(), 0, 0, 0, 0)).start > 0;
+    }
+
     /** How many instances may exist during a restart. */
     public static int maxInstances(RunSpec app) {
         return (int) Math.floor(app.instances() * (1 + app.upgradeStrategy().maximumOverCapacity()) + 1e-9);

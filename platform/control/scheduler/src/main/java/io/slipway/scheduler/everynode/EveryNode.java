@@ -2,9 +2,12 @@ package io.slipway.scheduler.everynode;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.placement.Demands;
 import io.slipway.placement.Requirements;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Instance;
@@ -39,6 +42,11 @@ public final class EveryNode {
         private NodePlan plan = NodePlan.UNKNOWN;
         private boolean updating;
 
+        /** The master's answer about the cramped nodes of the plan, and the version that it is for. */
+        private @Nullable Set<AgentId> preemptable;
+
+        private Instant askedFor = Instant.EPOCH;
+
         /** Passed over by an update, which reaches them later without a deployment. Null before the first plan. */
         private @Nullable Set<InstanceId> behind;
     }
@@ -69,7 +77,28 @@ public final class EveryNode {
             if (!ids.isEmpty()) {
                 changed.accept(ids);
             }
+            apps.forEach((id, followed) -> definition(id).ifPresent(app -> askForVictims(app, followed, answer)));
         }));
+    }
+
+    private void askForVictims(RunSpec app, Followed followed, Fleet known) {
+        Map<AgentId, Resources> cramped = followed.plan.cramped();
+        if (cramped.isEmpty() || !app.scheduling().preempts()) {
+            return;
+        }
+        Consumer<Set<AgentId>> answer = agents -> {
+            followed.preemptable = followed.plan.cramped().equals(cramped) ? agents : null;
+            followed.askedFor = app.version();
+        };
+        new Demands(
+                        Requirements.of(app, defaultRoles),
+                        app.scheduling().priority().orElseThrow(),
+                        List.of())
+                .of(1, null, () -> Optional.of(known))
+                .ifPresentOrElse(
+                        demand -> master.preemptable(
+                                demand, cramped, agents -> loop.execute(() -> answer.accept(agents))),
+                        () -> answer.accept(Set.of()));
     }
 
     private Optional<RunSpec> definition(PathId id) {
@@ -85,6 +114,9 @@ public final class EveryNode {
         Followed followed = apps.computeIfAbsent(app.id(), any -> new Followed());
         followed.updating = updating;
         followed.plan = next(app, followed);
+        if (followed.plan.cramped().isEmpty()) {
+            followed.preemptable = null;
+        }
         return followed.plan;
     }
 
@@ -95,8 +127,13 @@ public final class EveryNode {
         }
         Set<InstanceId> behind = followed.behind != null
                 ? followed.behind
-                : new HashSet<>(compare(app, known, any -> true).obstacles().keySet());
-        NodePlan plan = compare(app, known, instance -> followed.updating || behind.contains(instance.id()));
+                : new HashSet<>(
+                        compare(app, known, null, any -> true).obstacles().keySet());
+        NodePlan plan = compare(
+                app,
+                known,
+                followed.askedFor.equals(app.version()) ? followed.preemptable : null,
+                instance -> followed.updating || behind.contains(instance.id()));
         behind.addAll(plan.obstacles().keySet());
         behind.removeIf(id -> core.instances()
                 .get(id)
@@ -107,12 +144,13 @@ public final class EveryNode {
         return plan;
     }
 
-    private NodePlan compare(RunSpec app, Fleet known, Predicate<Instance> mayUpdate) {
+    private NodePlan compare(
+            RunSpec app, Fleet known, @Nullable Set<AgentId> preemptable, Predicate<Instance> mayUpdate) {
         List<RunSpec> history = core.trees().versions(app.id());
         Predicate<Instance> serves =
                 instance -> Serving.isServing(instance.definitionIn(history).orElse(app), instance);
         return new NodePlanner(app, Requirements.of(app, defaultRoles), known, serves, mayUpdate)
-                .plan(core.instances(app.id()), askedAt);
+                .plan(core.instances(app.id()), askedAt, preemptable);
     }
 
     /** See {@link NodePlan#pending}. */

@@ -7,6 +7,7 @@ import io.slipway.placement.Node;
 import io.slipway.placement.Requirements;
 import io.slipway.placement.Room;
 import io.slipway.placement.Strategy;
+import io.slipway.resources.Resources;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -20,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the instances of an app on every node with the agents. Pure; used once.
@@ -76,8 +79,11 @@ final class NodePlanner {
         this.mayUpdate = mayUpdate;
     }
 
-    /** @param askedAt the fleet is not older than this */
-    NodePlan plan(List<Instance> instances, Instant askedAt) {
+    /**
+     * @param askedAt the fleet is not older than this
+     * @param preemptable where the master finds victims for the new version; null if it has not said so yet
+     */
+    NodePlan plan(List<Instance> instances, Instant askedAt, @Nullable Set<AgentId> preemptable) {
         survey(instances);
         waiting.sort(Comparator.comparing(Instance::since));
         waiting.stream().skip(vacant).forEach(instance -> stop.put(instance, "every node has its instance"));
@@ -93,8 +99,15 @@ final class NodePlanner {
             lost += instance.incarnation() > 1 && !instance.since().isBefore(app.version()) ? 1 : 0;
         }
         int down = changing + vacant - passedOver;
-        if (down == 0 && lost == 0 && replaceable.isEmpty() && !cramped.isEmpty()) {
-            replaceable.add(cramped.get(0)); // preemption may fail, so only one node is at stake
+        Map<AgentId, Resources> next = new HashMap<>();
+        if (down == 0 && lost == 0 && replaceable.isEmpty()) {
+            cramped.forEach(one -> next.put(one.placed().agentId(), one.placed().resources()));
+            // One node at a time, because each uses up what the victims can spare.
+            cramped.stream()
+                    .filter(one -> preemptable != null
+                            && preemptable.contains(one.placed().agentId()))
+                    .findFirst()
+                    .ifPresent(replaceable::add);
         }
         boolean runsNowhere = serving == 0 && nodes > 0;
         if (down == 0 && (!runsNowhere || !replaceable.isEmpty())) {
@@ -103,9 +116,9 @@ final class NodePlanner {
         int atOnce = Math.max(1, nodes - ReplaceRules.minServing(app.withInstances(nodes)));
         // An update must not cost one node after the other, as it would if others took the room that it frees.
         List<Instance> restart = surplus.isEmpty() && lost <= atOnce ? restarts(atOnce - down) : List.of();
-        int outdated = replaceable.size() + surplus.size();
+        int outdated = replaceable.size() + surplus.size() + (preemptable == null ? next.size() : 0);
         int pending = Math.max(down + outdated, runsNowhere || !fleet.complete() ? 1 : 0);
-        return new NodePlan(Math.max(0, vacant - waiting.size()), stop, restart, pending, obstacles);
+        return new NodePlan(Math.max(0, vacant - waiting.size()), stop, restart, pending, obstacles, next);
     }
 
     /** Those that do not serve have nothing to lose. */

@@ -133,6 +133,13 @@ public sealed interface Entry {
     @Since(level = 2, feature = "keeping the image of a version")
     record ImagePinned(PathId app, Instant configuredAt, String image, String digest) implements Entry {}
 
+    /** Whether a lost spread is repaired without a request. */
+    @Since(level = RebalancingSet.LEVEL, feature = "automatic rebalancing")
+    record RebalancingSet(boolean automatic) implements Entry {
+        /** The format level that has it. */
+        public static final int LEVEL = 3;
+    }
+
     /** A task ended without being killed. */
     record TaskFailed(Failure failure) implements Entry {}
 

@@ -75,6 +75,7 @@ public final class EntryCodec {
             .with("deployment", Entry.DeploymentPut.class)
             .with("deployment-removed", Entry.DeploymentRemoved.class)
             .with("image", Entry.ImagePinned.class)
+            .with("rebalancing", Entry.RebalancingSet.class)
             .with("failure", Entry.TaskFailed.class)
             .with("volume", Entry.VolumePut.class)
             .with("volume-removed", Entry.VolumeRemoved.class)

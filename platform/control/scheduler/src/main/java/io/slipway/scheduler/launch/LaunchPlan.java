@@ -188,12 +188,15 @@ public final class LaunchPlan {
         updateStats(plan, now);
     }
 
-    /** By priority; then an instance for every node, which has no other place to go and may have freed the room. */
-    private static int rank(@Nullable WaitingApp waiting, ToIntFunction<Scheduling> ranking) {
+    /** By priority; then an instance that may have freed the room itself, such as one for every node. */
+    private int rank(@Nullable WaitingApp waiting, ToIntFunction<Scheduling> ranking) {
         return waiting == null
                 ? 0
                 : 2 * ranking.applyAsInt(waiting.app().scheduling())
-                        + (waiting.app().isOnEveryNode() ? 1 : 0);
+                        + (waiting.app().isOnEveryNode()
+                                        || context.memory().isOwed(waiting.app().id())
+                                ? 1
+                                : 0);
     }
 
     /** Provides the waiting instances for placement, up to the limit of a plan. */
@@ -265,6 +268,7 @@ public final class LaunchPlan {
         }
         Offer offer = offers.get(assignment.offer());
         assigned.get(assignment.offer()).add(assignment);
+        context.memory().assigned(instance.app());
         allowances.charge(offer.round(), assignment.fit().resources());
         updateStats(instance, before -> before.used(offer, now));
     }

@@ -9,10 +9,12 @@ import io.slipway.scheduler.instance.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -29,6 +31,7 @@ public final class PlacementMemory {
 
     private final LongSupplier nanos;
     private final Map<PathId, Long> deferredSince = new HashMap<>();
+    private final Set<PathId> owed = new HashSet<>();
     private final Map<InstanceId, List<AgentId>> failedOn = new LinkedHashMap<>();
 
     PlacementMemory(LongSupplier nanos) {
@@ -72,5 +75,20 @@ public final class PlacementMemory {
     /** No instance of the app waits any more. */
     void placed(PathId app) {
         deferredSince.remove(app);
+    }
+
+    /** An instance of the app has stopped to make room for its own replacement. */
+    public void owe(PathId app) {
+        owed.add(app);
+    }
+
+    /** Whether the app comes before others that wait. */
+    boolean isOwed(PathId app) {
+        return owed.contains(app);
+    }
+
+    /** An instance of the app has got an offer. */
+    void assigned(PathId app) {
+        owed.remove(app);
     }
 }

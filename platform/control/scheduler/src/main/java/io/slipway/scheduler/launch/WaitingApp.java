@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record WaitingApp(RunSpec app, Requirements requirements, List<Node> placed, boolean divided) {
     /** Each plan counts the instances of an app, which is too slow for a larger one. That spreads by its size. */
-    private static final int COUNTED_MAX = 1000;
+    public static final int COUNTED_MAX = 1000;
 
     /**
      * Empty if the app is in back-off, cannot get to its data, or was removed.

@@ -13,6 +13,7 @@ import io.slipway.placement.Demands;
 import io.slipway.replication.Decision;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.deployment.DisruptionBudget;
 import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
@@ -20,6 +21,7 @@ import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.WaitingApp;
+import io.slipway.scheduler.moves.Departures;
 import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.StatusUpdates;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +49,11 @@ public final class AppPriorities implements PriorityReporter.Source {
     private final Set<String> defaultRoles;
     private final Predicate<RunSpec> delayed;
     private final PriorityReporter reporter;
+    private final Function<PathId, DisruptionBudget> budgets;
+    private final Map<PathId, DisruptionBudget> reportedBudgets = new HashMap<>();
+    /** The apps with instances on drained agents. */
+    private final Set<PathId> drained = new HashSet<>();
+
     private final Map<PathId, SpareInstances> spare = new HashMap<>();
     private final Set<PathId> outdated = new HashSet<>();
     /** The tasks whose notices were refused since the last report. */
@@ -60,7 +68,9 @@ public final class AppPriorities implements PriorityReporter.Source {
             DataGate gate,
             Set<String> defaultRoles,
             Predicate<RunSpec> delayed,
+            Function<PathId, DisruptionBudget> budgets,
             Function<PriorityReporter.Source, PriorityReporter> reporter) {
+        this.budgets = budgets;
         this.core = core;
         this.gate = gate;
         this.defaultRoles = defaultRoles;
@@ -82,10 +92,21 @@ public final class AppPriorities implements PriorityReporter.Source {
             if (spare.containsKey(id) || hasHadPriority(id)) {
                 outdated.add(id);
             }
+            if (core.instances().counts(id).moving() > 0) {
+                drained.add(id);
+            }
         }
         if (!apps.isEmpty()) {
-            reporter.changed(!outdated.isEmpty());
+            reporter.changed(!outdated.isEmpty() || !drained.isEmpty());
         }
+    }
+
+    /** No event tells that a policy has changed. */
+    public void checkBudgets() {
+        reportedBudgets.keySet().retainAll(spare.keySet());
+        changed(spare.keySet().stream()
+                .filter(id -> !budgets.apply(id).equals(reportedBudgets.get(id)))
+                .collect(Collectors.toSet()));
     }
 
     /** Instances keep the priority of their version. */
@@ -110,8 +131,11 @@ public final class AppPriorities implements PriorityReporter.Source {
 
     @Override
     public Call.PreemptionTerms terms() {
-        outdated.forEach(id ->
-                spare.compute(id, (app, before) -> core.runSpec(app).isEmpty() ? null : SpareInstances.of(core, app)));
+        outdated.forEach(id -> reportedBudgets.put(id, budgets.apply(id)));
+        outdated.forEach(id -> spare.compute(
+                id,
+                (app, before) ->
+                        core.runSpec(app).isEmpty() ? null : SpareInstances.of(core, app, budgets.apply(app))));
         outdated.clear();
         Set<TaskId> idle = new HashSet<>();
         Map<String, Integer> counts = new HashMap<>();
@@ -120,7 +144,10 @@ public final class AppPriorities implements PriorityReporter.Source {
             counts.put(id.toString(), some.serving());
         });
         counts.values().removeIf(count -> count == Integer.MAX_VALUE);
-        Call.PreemptionTerms terms = new Call.PreemptionTerms(idle, Map.of(), kept, counts);
+        Set<TaskId> staying = new HashSet<>(kept);
+        drained.removeIf(id -> core.instances().counts(id).moving() == 0);
+        drained.forEach(id -> Departures.of(core, id).forEach(instance -> staying.addAll(instance.taskIds())));
+        Call.PreemptionTerms terms = new Call.PreemptionTerms(idle, Map.of(), staying, counts);
         if (!kept.isEmpty()) {
             kept.clear();
             reporter.changed(true); // from then on the counts protect them
@@ -186,7 +213,8 @@ public final class AppPriorities implements PriorityReporter.Source {
             if (instance == null || kept.contains(task) || stopped.contains(instance.id())) {
                 continue;
             }
-            SpareInstances allowed = before.computeIfAbsent(instance.app(), id -> SpareInstances.of(core, id));
+            SpareInstances allowed =
+                    before.computeIfAbsent(instance.app(), id -> SpareInstances.of(core, id, budgets.apply(id)));
             if (allowed.idle().contains(task) || lost.merge(instance.app(), 1, Integer::sum) <= allowed.serving()) {
                 stopped.add(instance.id());
                 builder.restart(

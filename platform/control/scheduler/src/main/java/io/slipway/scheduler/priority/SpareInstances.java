@@ -3,7 +3,7 @@ package io.slipway.scheduler.priority;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskId;
-import io.slipway.scheduler.deployment.ReplaceRules;
+import io.slipway.scheduler.deployment.DisruptionBudget;
 import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Instance;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an app can lose to preemption and keep its {@code minimumHealthCapacity}. Instances on drained agents do not
+ * What an app can lose to preemption and keep its {@link DisruptionBudget}. Instances on drained agents do not
  * count as serving, because they may be killed at any time. In a blue-green or canary release it holds for each
  * version.
  *
@@ -28,14 +28,14 @@ import java.util.stream.Stream;
 record SpareInstances(int serving, Set<TaskId> idle) {
     private static final SpareInstances ALL = new SpareInstances(Integer.MAX_VALUE, Set.of());
 
-    static SpareInstances of(SchedulerCore core, PathId id) {
+    static SpareInstances of(SchedulerCore core, PathId id, DisruptionBudget budget) {
         RunSpec app = core.runSpec(id).orElse(null);
         if (app == null) {
             return ALL;
         }
         Split split = core.split(id).orElse(null);
         if (split == null
-                && ReplaceRules.minServing(app) == 0
+                && budget.minServing(app) == 0
                 && !app.hasHealthChecks()
                 && core.instances().counts(id).ending() == 0) {
             return ALL; // batch work has many instances, which change all the time
@@ -43,23 +43,26 @@ record SpareInstances(int serving, Set<TaskId> idle) {
         List<Instance> all = core.instances(id);
         List<RunSpec> history = core.trees().versions(id);
         if (split == null) {
-            return of(app.withInstances(ScaleRules.wanted(app, all)), all, history);
+            return of(app.withInstances(ScaleRules.wanted(app, all)), all, history, budget);
         }
         SpareInstances old = of(
                 split.old().withInstances(split.wantedOld()),
                 all.stream().filter(one -> !split.isNew(one)).toList(),
-                history);
+                history,
+                budget);
         SpareInstances fresh = of(
                 app.withInstances(split.wantedNew(app.instances())),
                 all.stream().filter(split::isNew).toList(),
-                history);
+                history,
+                budget);
         return new SpareInstances(
                 Math.min(old.serving, fresh.serving),
                 Stream.concat(old.idle.stream(), fresh.idle.stream()).collect(Collectors.toSet()));
     }
 
-    private static SpareInstances of(RunSpec app, List<Instance> instances, List<RunSpec> history) {
-        int minimum = ReplaceRules.minServing(app);
+    private static SpareInstances of(
+            RunSpec app, List<Instance> instances, List<RunSpec> history, DisruptionBudget budget) {
+        int minimum = budget.minServing(app);
         int serving = 0;
         List<Instance> others = new ArrayList<>();
         Set<TaskId> idle = new HashSet<>();

@@ -2,7 +2,6 @@ package io.slipway.scheduler.reconcile;
 
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
@@ -23,7 +22,6 @@ import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.everynode.NodePlan;
 import io.slipway.scheduler.health.Serving;
-import io.slipway.scheduler.inplace.HostSeats;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
@@ -31,6 +29,7 @@ import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.moves.Departures;
 import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
@@ -83,11 +82,17 @@ public final class DeploymentReconciler {
     /**
      * Performs one round for the changed apps and deployments.
      *
+     * @param rebalanced whether an app has one instance more, because one moves to another node
      * @param connectedAt the time from which agents can count as unreachable: when this scheduler connected to the
      *     master
      */
     public static Decision<Entry, Effect, Left> round(
-            DecisionBuilder builder, Set<PathId> apps, Set<String> deployments, Instant connectedAt, Ids ids) {
+            DecisionBuilder builder,
+            Set<PathId> apps,
+            Set<String> deployments,
+            Predicate<PathId> rebalanced,
+            Instant connectedAt,
+            Ids ids) {
         DeploymentReconciler reconciler = new DeploymentReconciler(builder, connectedAt, ids);
         Set<String> touched = new TreeSet<>(deployments);
         Left left = new Left(new TreeSet<>(), new TreeSet<>());
@@ -109,7 +114,7 @@ public final class DeploymentReconciler {
             } else if (deployment.isPresent()) {
                 reconciler.replaceLost(app, deployment.get());
             } else {
-                reconciler.scaleToTarget(app);
+                reconciler.scaleToTarget(app, rebalanced.test(app));
             }
         }
         for (String id : touched) {
@@ -204,7 +209,7 @@ public final class DeploymentReconciler {
     }
 
     /** Starts or stops instances until the app has its configured number. */
-    private void scaleToTarget(PathId id) {
+    private void scaleToTarget(PathId id, boolean extra) {
         Optional<RunSpec> app = core.runSpec(id);
         if (app.filter(RunSpec::isOnEveryNode).isPresent()) {
             followNodes(app.orElseThrow(), false);
@@ -215,7 +220,7 @@ public final class DeploymentReconciler {
             if (!app.get().isResident() && core.instances().counts(id).moving() > 0) {
                 leaveDrained(app.get());
             } else {
-                scale(app.get(), Set.of());
+                scale(extra ? app.get().withInstances(app.get().instances() + 1) : app.get(), Set.of());
             }
             return;
         }
@@ -233,9 +238,8 @@ public final class DeploymentReconciler {
      */
     private void leaveDrained(RunSpec app) {
         DataAccess data = builder.data().access(app);
-        if (DataUse.of(app).named().isEmpty()
-                && new HostSeats(core, app).vacant().isEmpty()) {
-            replace(app, Set.of(), Instance::isMoving);
+        if (Departures.canMove(core, app)) {
+            replace(app, Set.of(), true);
             return;
         }
         int before = builder.size();
@@ -412,7 +416,9 @@ public final class DeploymentReconciler {
         }
         int before = builder.size();
         if (action.type() == ActionType.RestartApplication) {
-            replace(app, deployment.sentenced(), instance -> !isCurrent(app, instance));
+            replace(app, deployment.sentenced(), false);
+        } else if (!Departures.of(core, app.id()).isEmpty()) {
+            replace(app, deployment.sentenced(), true);
         } else {
             scale(app, deployment.sentenced());
         }
@@ -439,8 +445,8 @@ public final class DeploymentReconciler {
         return true;
     }
 
-    /** @param outdated selects the instances to replace */
-    private void replace(RunSpec app, Set<InstanceId> sentenced, Predicate<Instance> outdated) {
+    /** @param drain whether to replace the instances on drained agents only, and not before others serve for them */
+    private void replace(RunSpec app, Set<InstanceId> sentenced, boolean drain) {
         List<Instance> old = new ArrayList<>();
         List<Instance> fresh = new ArrayList<>();
         List<Instance> returning = new ArrayList<>(); // being restarted
@@ -448,7 +454,8 @@ public final class DeploymentReconciler {
         for (Instance instance : core.instances(app.id())) {
             // A waiting instance with persistent volumes is not replaced: it starts with the current definition, its
             // index and its data.
-            boolean current = !outdated.test(instance) || (app.isResident() && instance.run() == null);
+            boolean current = (drain ? !instance.isMoving() : isCurrent(app, instance))
+                    || (app.isResident() && instance.run() == null);
             boolean ending = instance.isToBeKilled() && !instance.condition().isUnreachable();
             if (!instance.goal().stays() || ending) {
                 leaving++;
@@ -488,7 +495,8 @@ public final class DeploymentReconciler {
             return;
         }
         boolean down = leaving > 0 || fresh.size() > freshServing.size();
-        for (Instance instance : KillOrder.choose(app, old, sentenced, serving, rules.stop())) {
+        int stop = drain ? old.size() + freshServing.size() - app.instances() : rules.stop();
+        for (Instance instance : KillOrder.choose(app, old, sentenced, serving, stop)) {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
             if (app.isResident() && surplus-- <= 0) {
                 down |= restart(app, instance, down && serving.contains(instance.id()), reason);

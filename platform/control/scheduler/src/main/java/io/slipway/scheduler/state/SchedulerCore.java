@@ -71,6 +71,7 @@ public final class SchedulerCore implements Core<Entry> {
     private final PinnedImages images = new PinnedImages();
     private final ReleaseTable releases = new ReleaseTable();
     private @Nullable FrameworkId frameworkId;
+    private boolean rebalances;
     private Set<PathId> touchedApps = new HashSet<>();
     private Set<String> touchedDeployments = new HashSet<>();
 
@@ -110,6 +111,8 @@ public final class SchedulerCore implements Core<Entry> {
             writers.remove(ended.task());
         } else if (entry instanceof Entry.FrameworkIdChanged known) {
             frameworkId = known.id();
+        } else if (entry instanceof Entry.RebalancingSet set) {
+            rebalances = set.automatic();
         } else if (entry instanceof Entry.ReleaseStarted started) {
             start(release(started));
         } else if (entry instanceof Entry.ReleaseStatusChanged moved) {
@@ -263,6 +266,9 @@ public final class SchedulerCore implements Core<Entry> {
         deployments.values().forEach(deployment -> rest.add(new Entry.DeploymentPut(deployment)));
         rest.addAll(images.all());
         rest.addAll(writers.values());
+        if (rebalances) {
+            rest.add(new Entry.RebalancingSet(true));
+        }
         volumes.all().forEach(volume -> rest.add(new Entry.VolumePut(volume)));
         failures.values().forEach(list -> reversed(list).forEach(one -> rest.add(new Entry.TaskFailed(one))));
         releases.all().forEach(release -> rest.add(new Entry.ReleasePut(release))); // last: they include the failures
@@ -298,6 +304,7 @@ public final class SchedulerCore implements Core<Entry> {
         releases.clear();
         images.clear();
         frameworkId = null;
+        rebalances = false;
         touchedApps.clear();
         touchedDeployments.clear();
         if (snapshot.length == 0) {
@@ -458,5 +465,10 @@ public final class SchedulerCore implements Core<Entry> {
     /** The framework's id; null if the scheduler is not registered. */
     public @Nullable FrameworkId frameworkId() {
         return frameworkId;
+    }
+
+    /** Whether a lost spread is repaired without a request. */
+    public boolean rebalances() {
+        return rebalances;
     }
 }
