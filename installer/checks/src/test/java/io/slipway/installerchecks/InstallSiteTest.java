@@ -100,7 +100,7 @@ class InstallSiteTest {
         Workstation colleague = new Workstation(site.folder("colleague"), UserDoor.logIn(installer, fresh.get(0)));
         colleague.run("slipway cluster add test $SLIPWAY_URL --ca " + installer.state("ca/ca.pem"));
         assertThat(colleague.run("slipway volume list")).contains("/site/data was lost", "/site/uploads was lost");
-        colleague.run("slipway backup restore --lost --yes");
+        colleague.run("slipway volume recover --lost --yes");
 
         upload("d-restored", script -> colleague.run(EXEC + script));
     }

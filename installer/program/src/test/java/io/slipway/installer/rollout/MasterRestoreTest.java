@@ -156,6 +156,6 @@ class MasterRestoreTest {
         master.volumes = "{\"state\":\"lost\"},{\"state\":\"in-use\"}";
         assertThat(LostAgents.adviceOnVolumes(setting(ONE)).orElseThrow())
                 .contains("1 volume,")
-                .endsWith("slipway backup restore --lost");
+                .endsWith("slipway volume recover --lost");
     }
 }

@@ -159,11 +159,11 @@ public final class CommandTree {
         return all.toArray(String[]::new);
     }
 
-    /** {@code backup restore FILE} means {@code restore FILE} if it has an option that only that has. */
+    /** {@code backup restore FILE} means {@code restore FILE}. Without a file, "restore" is the file to write. */
     private static boolean restoresBackup(List<String> words) {
         return words.size() > 2
                 && words.subList(0, 2).equals(List.of("backup", "restore"))
-                && words.stream().anyMatch(word -> word.matches("--(home|config|key-file)(=.*)?"));
+                && (!words.get(2).startsWith("-") || words.get(2).equals("--help"));
     }
 
     /** With a further verb, {@code list} is the name of a service. */

@@ -85,6 +85,6 @@ class CurrentDockerSystemTest {
         shell("sed -i 's|\"old:/old\"|&, \"new:/new\"|' shop/compose.yaml; " + DEPLOY);
 
         assertThat(laptop.in("web", "cat /old/page")).isEqualTo("first\n");
-        assertThat(shell("docker volume ls -q")).isEqualTo("slipway_shop_new\n");
+        assertThat(shell("docker volume ls -q")).matches("slipway_shop_new_named-\\w+\n");
     }
 }

@@ -107,7 +107,7 @@ class UpVolumesSystemTest {
         assertThat(laptop.get("/system/events")).containsPattern("paused_ms\\W+[1-9]");
         assertThat(shell("find store -user root; docker ps -qf status=paused")).isEmpty();
         laptop.in("db", "echo later >/db/base/rows");
-        shell("slipway backup restore db --yes");
+        shell("slipway volume recover db --yes");
         laptop.await(before, () -> laptop.in("db", STATE));
     }
 }

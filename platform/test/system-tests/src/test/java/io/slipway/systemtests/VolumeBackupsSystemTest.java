@@ -113,25 +113,27 @@ class VolumeBackupsSystemTest {
         }
         awaitIn("/shop/db", "echo $(ls data/) $(wc -l <afters)", "rows 3");
         assertThat(Commands.run(
-                        "sh", "-ec", cli("backup password /shop/db") + "restic --no-cache dump --tag good latest dump"))
+                        "sh", "-ec", cli("volume password /shop/db") + "restic --no-cache dump --tag good latest dump"))
                 .contains("two");
 
         Slipway developer = slipway.developer("dora", "/shop");
-        assertThat(developer.cli("backup", "password", "/shop/db").exitCode()).isNotZero();
+        assertThat(developer.cli("volume", "password", "/shop/db").exitCode()).isNotZero();
         assertThat(developer
-                        .cli("backup", "restore", "/shop/db", "--snapshot", "1", "--yes")
+                        .cli("volume", "recover", "/shop/db", "--snapshot", "1", "--yes")
                         .out())
                 .contains("from backup 1");
         awaitIn("/shop/db", "echo $(ls data/) $(cat data/dump)", "dump one");
 
         cli("app remove /shop/db --wipe --wait --yes");
         deploy("/bank/db", "cmd: exec sleep 3600");
-        assertThat(cli("backup data")).containsPattern("/bank/db .* none").containsPattern("shop_db#.* removed .* ago");
+        assertThat(cli("volume backups"))
+                .containsPattern("/bank/db .* none")
+                .containsPattern("shop_db#.* removed .* ago");
         assertThat(slipway.developer("bert", "/bank")
-                        .cli("backup", "restore", "/bank/db", "--from", "/shop/db", "--yes")
+                        .cli("volume", "recover", "/bank/db", "--from", "/shop/db", "--yes")
                         .exitCode())
                 .isNotZero();
-        cli("backup restore /bank/db --from /shop/db --yes");
+        cli("volume recover /bank/db --from /shop/db --yes");
         awaitIn("/bank/db", "cat data/dump", "two");
     }
 
@@ -156,7 +158,7 @@ class VolumeBackupsSystemTest {
             loseEverything(folder.resolve("first.backup"));
             String files = "find " + folder.resolve("minio/data/backups") + " -printf '%p %C@\\n' | sort";
             String before = Commands.run("sh", "-c", files);
-            assertThat(cli("backup restore --lost --yes")).contains("Restored /db");
+            assertThat(cli("volume recover --lost --yes")).contains("Restored /db");
             awaitIn("/db", "echo $(cat found) $(ls data/later)", "1 1 data/later");
             assertThat(Commands.run("sh", "-c", files))
                     .as("a copy of the cluster writes nothing")
@@ -192,7 +194,7 @@ class VolumeBackupsSystemTest {
         cli("backup fetch --output " + folder.resolve("first.backup"));
 
         loseEverything(folder.resolve("first.backup"));
-        cli("backup restore --lost --yes");
+        cli("volume recover --lost --yes");
         awaitOutput("20190", "service", "cassandra", "shell", "--", "-e", "SELECT sum(a) FROM k.t");
     }
 }

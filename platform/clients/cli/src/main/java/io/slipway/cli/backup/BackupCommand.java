@@ -37,11 +37,7 @@ import picocli.CommandLine.Spec;
             BackupRunCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,
-            BackupFetchCommand.class,
-            BackupDataCommand.class,
-            BackupSnapshotsCommand.class,
-            BackupRestoreCommand.class,
-            BackupPasswordCommand.class
+            BackupFetchCommand.class
         })
 public final class BackupCommand extends ApiCommand {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "Output file. It must not exist yet.")

@@ -14,6 +14,10 @@ import picocli.CommandLine.Command;
             VolumeRename.class,
             VolumeBackup.class,
             VolumeRestore.class,
+            VolumeBackups.class,
+            VolumeSnapshots.class,
+            VolumeRecover.class,
+            VolumePassword.class,
             VolumeMove.class,
             VolumeRemove.class
         },

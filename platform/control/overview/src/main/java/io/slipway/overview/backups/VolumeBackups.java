@@ -204,7 +204,7 @@ public final class VolumeBackups {
                         .or(() -> core.history(origin))
                         .filter(one -> one.title().app().equals(app))
                         .orElseThrow(() -> new ApiError(
-                                404, app + " has no volume '" + origin + "'; 'slipway backup data' lists them"))));
+                                404, app + " has no volume '" + origin + "'; 'slipway volume backups' lists them"))));
     }
 
     private CompletableFuture<Stored> find(History volume) {

@@ -241,7 +241,7 @@ public record VolumeLocation(
                 ? "what " + app + " wrote to " + containerPath + " is on the removed node " + hostname
                         + "; to start without it, run: slipway volume remove '" + title() + "'"
                 : "volume " + title() + " was lost with node " + hostname
-                        + "; restore it with 'slipway backup restore' or 'slipway volume restore', or start"
+                        + "; restore it with 'slipway volume recover' or 'slipway volume restore', or start"
                         + " with an empty one: slipway volume remove '" + title() + "'";
     }
 }

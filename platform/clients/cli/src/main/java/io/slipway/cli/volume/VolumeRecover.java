@@ -1,10 +1,10 @@
-package io.slipway.cli.backup;
+package io.slipway.cli.volume;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
-import io.slipway.cli.volume.TransferWatch;
 import io.slipway.client.Backups;
 import io.slipway.client.Backups.DataVolume;
 import io.slipway.client.Backups.Snapshot;
@@ -24,28 +24,27 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Restores a volume from a backup, or all volumes whose nodes are lost. */
+/** Restores a volume from a scheduled backup, or all volumes whose nodes are lost. */
 @Command(
-        name = "restore",
+        name = "recover",
         description = {
-            "Restores a volume from a backup, or all volumes whose nodes are lost.",
-            "The data is verified before its users restart. The content before is kept as an orphan.",
-            "With a file and --home or --config it is 'slipway restore', which restores the masters."
+            "Restores a volume from a scheduled backup, or all volumes whose nodes are lost.",
+            "The data is verified before its users restart. The content before is kept as an orphan."
         },
         footer = {
             "%nExamples:",
-            "  slipway backup restore /shop/db --snapshot 12",
-            "  slipway backup restore /shop/db --from /shop/old-db",
-            "  slipway backup restore --lost --yes"
+            "  slipway volume recover /shop/db --snapshot 12",
+            "  slipway volume recover /shop/db --from /shop/old-db",
+            "  slipway volume recover --lost --yes"
         })
-final class BackupRestoreCommand extends BackupVerb {
+final class VolumeRecover extends ApiCommand {
     @Mixin
     private final DataChoice choice = new DataChoice();
 
     @Option(
             names = "--snapshot",
             paramLabel = "N",
-            description = "Number in 'slipway backup snapshots'. Default: the newest.")
+            description = "Number in 'slipway volume snapshots'. Default: the newest.")
     private @Nullable Long snapshot;
 
     @Option(
@@ -68,12 +67,12 @@ final class BackupRestoreCommand extends BackupVerb {
 
     private record Step(DataVolume target, DataVolume source, Snapshot snapshot) {}
 
-    BackupRestoreCommand(Context context) {
+    VolumeRecover(Context context) {
         super(context);
     }
 
     @Override
-    void execute() {
+    protected void run() {
         List<String> failures = new ArrayList<>();
         List<Step> steps = new ArrayList<>();
         for (DataVolume target : targets(failures)) {
@@ -125,7 +124,7 @@ final class BackupRestoreCommand extends BackupVerb {
         DataVolume target = choice.one(client().backups());
         if (target.id().isEmpty()) {
             throw new CommandException("this volume was removed. Deploy an app with a volume, and run:"
-                    + " slipway backup restore VOLUME --from '"
+                    + " slipway volume recover VOLUME --from '"
                     + target.origin() + "'");
         }
 
@@ -177,7 +176,7 @@ final class BackupRestoreCommand extends BackupVerb {
                         .orElseThrow(() -> new CommandException(source.name() + " has no backup"
                                 + (snapshot == null
                                         ? "."
-                                        : " " + snapshot + "; 'slipway backup snapshots' lists them."))));
+                                        : " " + snapshot + "; 'slipway volume snapshots' lists them."))));
     }
 
     private Json restore(Step step) {

@@ -1,5 +1,6 @@
-package io.slipway.cli.backup;
+package io.slipway.cli.volume;
 
+import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import picocli.CommandLine.Command;
@@ -9,17 +10,17 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "password",
         description = {"Prints the variables with which restic opens the backups of a volume.", "It needs an admin."},
-        footer = {"%nExamples:", "  slipway backup password /shop/db"})
-final class BackupPasswordCommand extends BackupVerb {
+        footer = {"%nExamples:", "  slipway volume password /shop/db"})
+final class VolumePassword extends ApiCommand {
     @Mixin
     private final DataChoice choice = new DataChoice();
 
-    BackupPasswordCommand(Context context) {
+    VolumePassword(Context context) {
         super(context);
     }
 
     @Override
-    void execute() {
+    protected void run() {
         Json access = client().backups().password(choice.one(client().backups()));
         if (json()) {
             terminal().json(access);

@@ -1,6 +1,7 @@
-package io.slipway.cli.backup;
+package io.slipway.cli.volume;
 
 import io.slipway.cli.app.Apps;
+import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
@@ -13,19 +14,19 @@ import picocli.CommandLine.Parameters;
 
 /** Lists everything that has data, with its last good backup. */
 @Command(
-        name = "data",
+        name = "backups",
         description = {"Lists everything that has data, with its last good backup."},
-        footer = {"%nExamples:", "  slipway backup data", "  slipway backup data /shop --json"})
-final class BackupDataCommand extends BackupVerb {
+        footer = {"%nExamples:", "  slipway volume backups", "  slipway volume backups /shop --json"})
+final class VolumeBackups extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "PATH", description = "An app, pod or group. Default: all.")
     private String path = "/";
 
-    BackupDataCommand(Context context) {
+    VolumeBackups(Context context) {
         super(context);
     }
 
     @Override
-    void execute() {
+    protected void run() {
         Backups.Data data = client().backups().data(Apps.absolute(path));
         if (json()) {
             terminal().json(data.json());

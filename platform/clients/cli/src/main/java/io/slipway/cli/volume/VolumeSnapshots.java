@@ -1,5 +1,6 @@
-package io.slipway.cli.backup;
+package io.slipway.cli.volume;
 
+import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
@@ -13,17 +14,17 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "snapshots",
         description = {"Lists the backups of a volume, newest first."},
-        footer = {"%nExamples:", "  slipway backup snapshots /shop/db"})
-final class BackupSnapshotsCommand extends BackupVerb {
+        footer = {"%nExamples:", "  slipway volume snapshots /shop/db"})
+final class VolumeSnapshots extends ApiCommand {
     @Mixin
     private final DataChoice choice = new DataChoice();
 
-    BackupSnapshotsCommand(Context context) {
+    VolumeSnapshots(Context context) {
         super(context);
     }
 
     @Override
-    void execute() {
+    protected void run() {
         List<Snapshot> all = client().backups().snapshots(choice.one(client().backups()));
         if (json()) {
             terminal().json(Json.array(all.stream().map(Snapshot::json).toList()));

@@ -1,4 +1,4 @@
-package io.slipway.cli.backup;
+package io.slipway.cli.volume;
 
 import io.slipway.cli.app.Apps;
 import io.slipway.cli.command.CommandException;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments that name a volume in {@code slipway backup data}. */
+/** The arguments that name a volume in {@code slipway volume backups}. */
 final class DataChoice {
     @Parameters(arity = "0..1", paramLabel = "VOLUME", description = "Name or id of the volume, or its app or pod.")
     private String name = "";
@@ -38,7 +38,7 @@ final class DataChoice {
 
     DataVolume one(Backups backups) {
         if (name.isEmpty()) {
-            throw CommandException.usage("name a VOLUME; 'slipway backup data' lists them.");
+            throw CommandException.usage("name a VOLUME; 'slipway volume backups' lists them.");
         }
         return named(
                 name, backups.data("/").volumes().stream().filter(this::allows).toList());
@@ -56,7 +56,7 @@ final class DataChoice {
                 matching.stream().filter(one -> !one.id().isEmpty()).toList();
         List<DataVolume> found = existing.isEmpty() ? matching : existing;
         if (found.isEmpty()) {
-            throw new CommandException("no volume matches '" + name + "'; 'slipway backup data' lists them.");
+            throw new CommandException("no volume matches '" + name + "'; 'slipway volume backups' lists them.");
         }
         if (found.size() > 1) {
             throw CommandException.usage(found.size() + " volumes match '" + name + "'; choose one by its id:"
