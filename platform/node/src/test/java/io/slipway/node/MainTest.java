@@ -56,11 +56,8 @@ class MainTest {
     }
 
     @Test
-    void backupRestoreWithAHomeIsRestore() {
-        assertThat(Cli.run(
-                        context,
-                        new String[] {"backup", "restore", "file", "--home", "home", "--help"},
-                        () -> Commands.all(Map.of())))
+    void backupRestoreIsRestore() {
+        assertThat(Cli.run(context, new String[] {"backup", "restore", "--help"}, () -> Commands.all(Map.of())))
                 .isZero();
         assertThat(out.toString()).startsWith("Usage: slipway restore");
     }

@@ -38,7 +38,7 @@ public final class ClusterYamlTemplate {
                 answers.masters());
         list(
                 text,
-                "Hosts that run tasks. A host may also be {address: 10.0.0.11, attributes: {rack: a}}.",
+                "Hosts that run tasks. A host may also be {address: 10.0.0.11, zone: a, attributes: {disk: ssd}}.",
                 "agents",
                 answers.agents());
         list(text, "Agents that are reachable from outside.", "public-agents", answers.publicAgents());

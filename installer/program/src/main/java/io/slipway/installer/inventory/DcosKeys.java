@@ -59,7 +59,7 @@ final class DcosKeys {
                             "enable_ipv6",
                             "enable_mesos_ipv6_discovery")),
             new Idle(
-                    "there are no fault domains; use `attributes` of hosts and constraints of apps",
+                    "give each host its `zone`; instances spread over zones",
                     List.of("fault_domain_detect_filename", "fault_domain_enabled")),
             new Idle(
                     "there is no overlay network, and virtual IPs need no settings",

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Reads the lists of hosts. A host in several lists has several roles. */
 final class HostLists {
-    static final Set<String> FIELDS = Set.of("address", "ssh-user", "ssh-port", "attributes", "resources");
+    static final Set<String> FIELDS = Set.of("address", "ssh-user", "ssh-port", "zone", "attributes", "resources");
     private static final String EXPECTED = "the name or address of a host such as 10.0.0.1";
 
     private final List<Problem> problems;
@@ -115,7 +115,7 @@ final class HostLists {
         Map<String, Yaml.Field> all = fields.fields();
         Yaml.Field user = all.get("ssh-user");
         Yaml.Field port = all.get("ssh-port");
-        Yaml.Field attributes = all.get("attributes");
+
         Yaml.Field resources = all.get("resources");
         return new HostSpec(
                 address,
@@ -124,9 +124,32 @@ final class HostLists {
                         ? Optional.empty()
                         : values.text("ssh-user", user.value(), "a user", InventoryReader::isUser),
                 port == null ? OptionalInt.empty() : OptionalInt.of(values.port("ssh-port", port.value(), 22)),
-                attributes == null ? Map.of() : attributes(attributes.value()),
+                attributesWithZone(all),
                 resources == null ? Optional.empty() : resources(resources.value()),
                 fields.line());
+    }
+
+    /** The field {@code zone} is short for the attribute of that name. */
+    private Map<String, String> attributesWithZone(Map<String, Yaml.Field> all) {
+        Yaml.Field given = all.get("attributes");
+        Yaml.Field zone = all.get("zone");
+        Map<String, String> attributes = given == null ? new LinkedHashMap<>() : attributes(given.value());
+        if (zone != null) {
+            values.checked(
+                            "zone",
+                            zone.value(),
+                            "a name such as rack-1",
+                            text -> DaemonSettings.wrongAttribute("zone", text))
+                    .ifPresent(name -> {
+                        String other = attributes.putIfAbsent("zone", name);
+                        if (other != null && !other.equals(name)) {
+                            problems.add(new Problem(
+                                    zone.line(),
+                                    "zone is '" + name + "', but attributes.zone is '" + other + "'; remove one"));
+                        }
+                    });
+        }
+        return attributes;
     }
 
     /** A value that the agent would refuse is reported but kept: editing the file in the form must not lose it. */

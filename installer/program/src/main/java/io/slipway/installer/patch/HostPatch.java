@@ -1,9 +1,11 @@
 package io.slipway.installer.patch;
 
+import io.slipway.client.Capacity;
 import io.slipway.client.Node;
 import io.slipway.client.Nodes;
 import io.slipway.client.SlipwayClient;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.inventory.Role;
 import io.slipway.installer.patch.PatchJournal.Stage;
 import io.slipway.installer.patch.PatchJournal.Turn;
 import io.slipway.installer.plan.Layout;
@@ -24,7 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * The turn of one host: wait until it can be spared, drain it, run the command, reboot, wait for its daemons, check
- * its names, activate it, wait for its apps, and run a test app. A host that cannot be drained is activated again; one
+ * its names, activate it, wait for its apps, run a test app, and spread its apps again.
+ * A host that cannot be drained is activated again; one
  * whose command, reboot or names fail stays out of use. Used by one thread.
  */
 final class HostPatch {
@@ -33,6 +36,9 @@ final class HostPatch {
 
     /** How long the problems of a reboot may stay listed after it. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
+
+    /** After this time, an instance that can only return to this host stops for the patch. */
+    private static final Duration NO_ROOM = Duration.ofMinutes(1);
 
     private static final int LINES_SHOWN = 15;
 
@@ -83,6 +89,7 @@ final class HostPatch {
             activate();
             cluster.await(host, "its apps to recover", () -> cluster.unrecovered(host, turn()));
             postflight.afterActivation();
+            cluster.rebalance(host, turn().serving().keySet());
         } else if (host.runsTasks()) {
             cluster.note(host, "stays drained, because it got no tasks before either");
         }
@@ -144,6 +151,14 @@ final class HostPatch {
     }
 
     private void drain(Node agent, Workloads before) {
+        Set<String> cramped = cluster.ask(host, client -> PatchedCluster.withoutRoom(client, agent)).stream()
+                .map(Capacity.Fit::id)
+                .collect(Collectors.toSet());
+        boolean only = setting.inventory().agents().stream()
+                        .filter(other -> other.is(Role.PUBLIC_AGENT) == host.is(Role.PUBLIC_AGENT))
+                        .count()
+                == 1;
+        Workloads spared = before.ableToSpare(address, cramped, only);
         cluster.note(host, "draining");
         Optional<Duration> end = order.deadline().map(GENTLE_STOP::plus);
         cluster.tell(
@@ -161,6 +176,10 @@ final class HostPatch {
                         .isPresent();
                 stop(client, late ? before.ordinaryTasks(address) : before.tiedTasks(address), stopped);
                 stopPods(client, before.tiedPodInstances(address), stopped);
+                if (setting.clock().nanoTime() - begin >= NO_ROOM.toNanos()) {
+                    stop(client, spared.ordinaryTasks(address), stopped);
+                    stopPods(client, spared.podInstances(address), stopped);
+                }
                 Optional<Node> now = cluster.agent(client, host);
                 return now.filter(HostPatch::isDrained).isPresent()
                         ? Optional.empty()

@@ -64,12 +64,7 @@ public final class Patch {
             List<String> notes = new ArrayList<>(interruptions(host, workloads));
             cluster.obstacles(host, workloads).forEach(why -> notes.add("would wait: " + why));
             cluster.agent(cluster.client(), host)
-                    .flatMap(agent -> cluster.client()
-                            .capacity()
-                            .report(agent.id(), Duration.ofDays(1))
-                            .without())
-                    .ifPresent(loss -> loss.moves().stream()
-                            .filter(move -> !move.fits())
+                    .ifPresent(agent -> PatchedCluster.withoutRoom(cluster.client(), agent).stream()
                             .flatMap(move -> move.lines().stream().limit(1))
                             .forEach(line -> notes.add("may need --deadline: " + line)));
             results.add(new HostResult(host, Status.PENDING, Duration.ZERO, notes));

@@ -1,5 +1,6 @@
 package io.slipway.installer.patch;
 
+import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.Node;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -164,6 +166,61 @@ final class PatchedCluster {
                         .flatMap(app ->
                                 reasons(app, client -> client.service(app).whyBehind(address(host))).stream())
                         .findFirst());
+    }
+
+    /** The workloads of an agent for which the others have too little room. */
+    static List<Capacity.Fit> withoutRoom(SlipwayClient client, Node agent) {
+        return unlessUnknown(() -> client.capacity().report(agent.id(), Duration.ofDays(1)))
+                .flatMap(Capacity.Report::without)
+                .stream()
+                .flatMap(loss -> loss.moves().stream())
+                .filter(move -> !move.fits())
+                .toList();
+    }
+
+    /** Moves instances of these apps and pods back until they are spread evenly. A blocked one gets a warning. */
+    void rebalance(HostSpec host, Set<String> apps) {
+        if (apps.isEmpty()) {
+            return;
+        }
+        Optional<Capacity.Spread> found =
+                ask(host, client -> unlessUnknown(() -> client.capacity().spread("/")));
+        if (found.isEmpty()) {
+            note(host, "warning: the masters' release cannot spread apps again; run 'slipway install upgrade'");
+            return;
+        }
+        List<String> uneven = found.get().apps().stream()
+                .filter(app -> !app.state().equals("fixed"))
+                .map(Capacity.AppSpread::id)
+                .filter(apps::contains)
+                .toList();
+        uneven.forEach(id ->
+                tell(host, client -> unlessUnknown(() -> client.capacity().rebalance(id))));
+        for (String id : uneven) {
+            note(host, "spreading " + id + " again");
+            await(
+                    host,
+                    id + " to be spread again",
+                    () -> unlessUnknown(() -> client().capacity().continueRebalancing(id))
+                            .flatMap(spread -> {
+                                spread.blocked()
+                                        .forEach(app -> note(
+                                                host, "warning: " + id + " was not spread again: " + app.detail()));
+                                return spread.pending().map(Capacity.AppSpread::detail);
+                            }));
+        }
+    }
+
+    /** Empty if the masters do not know the route, or what it is asked about. */
+    private static <T> Optional<T> unlessUnknown(Supplier<T> request) {
+        try {
+            return Optional.of(request.get());
+        } catch (ClientException e) {
+            if (e.status() != UNKNOWN) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private List<String> reasons(String app, Function<SlipwayClient, List<String>> question) {

@@ -6,6 +6,7 @@ import io.slipway.client.Pod;
 import io.slipway.client.PodInstance;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,11 +72,48 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods, Set<String> w
 
     /** The instances of pods on a host that cannot leave their volumes, each with the id of its pod. */
     Map<String, String> tiedPodInstances(String host) {
+        return new Workloads(apps, tasks, podsWithVolumes().toList()).podInstances(host);
+    }
+
+    /**
+     * Those of the {@code cramped} apps and pods that can do without their one instance on a host until it is back.
+     *
+     * @param only whether no other host could run them, so that they need no instance elsewhere
+     */
+    Workloads ableToSpare(String host, Set<String> cramped, boolean only) {
+        Predicate<List<String>> spares = hosts -> Collections.frequency(hosts, host) == 1 && (only || hosts.size() > 1);
+        return new Workloads(
+                apps.stream()
+                        .filter(app -> cramped.contains(app.id())
+                                && app.json().get("disruptionPercent").number(1) > 0)
+                        .filter(app -> spares.test(tasks.stream()
+                                .filter(task -> task.appId().equals(app.id())
+                                        && (task.host().equals(host)
+                                                || (task.running()
+                                                        && task.healthy().orElse(true))))
+                                .map(Task::host)
+                                .toList()))
+                        .toList(),
+                tasks,
+                pods.stream()
+                        .filter(pod -> cramped.contains(pod.id())
+                                && pod.definition()
+                                                .at("scheduling", "disruptionPercent")
+                                                .number(1)
+                                        > 0)
+                        .filter(pod -> spares.test(pod.instanceList().stream()
+                                .map(PodInstance::host)
+                                .filter(one -> !one.isEmpty())
+                                .toList()))
+                        .toList());
+    }
+
+    /** The instances of pods on a host, each with the id of its pod. */
+    Map<String, String> podInstances(String host) {
         Map<String, String> tied = new TreeMap<>();
-        podsWithVolumes()
-                .forEach(pod -> pod.instanceList().stream()
-                        .filter(one -> one.host().equals(host))
-                        .forEach(one -> tied.put(one.id(), pod.id())));
+        pods.forEach(pod -> pod.instanceList().stream()
+                .filter(one -> one.host().equals(host))
+                .forEach(one -> tied.put(one.id(), pod.id())));
         return tied;
     }
 
@@ -95,10 +133,15 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods, Set<String> w
                 .map(Pod::id);
         Stream<String> alone = apps(host)
                 .filter(app -> isTied(app)
-                        || app.json()
-                                        .at("upgradeStrategy", "minimumHealthCapacity")
-                                        .decimal(1)
-                                == 0)
+                        || (app.json()
+                                                .at("upgradeStrategy", "minimumHealthCapacity")
+                                                .decimal(1)
+                                        == 0
+                                && app.json()
+                                                        .at("upgradeStrategy", "maximumOverCapacity")
+                                                        .decimal(1)
+                                                * app.wanted()
+                                        < 1))
                 .map(App::id)
                 .filter(id -> tasks.stream()
                         .noneMatch(

@@ -321,4 +321,15 @@ class InventoryReaderTest {
                         .user())
                 .isEqualTo("admin");
     }
+
+    @Test
+    void aZoneIsAnAttribute() {
+        assertThat(inventory("masters: [m]\nagents: [{address: a, zone: west, attributes: {disk: ssd}}]")
+                        .agents()
+                        .get(0)
+                        .attributes())
+                .isEqualTo(Map.of("zone", "west", "disk", "ssd"));
+        assertThat(problems("masters: [m]\nagents: [{address: a, zone: west, attributes: {zone: east}}]"))
+                .containsExactly("2: zone is 'west', but attributes.zone is 'east'; remove one");
+    }
 }

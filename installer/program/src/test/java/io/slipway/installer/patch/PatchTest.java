@@ -58,6 +58,7 @@ class PatchTest {
     private Inventory inventory = INVENTORY;
     private boolean postflight = true;
     private String silent = "";
+    private List<String> spreads = List.of();
     private List<String> needed = List.of();
     private List<String> behind = List.of();
 
@@ -135,6 +136,7 @@ class PatchTest {
             case "/v2/tasks" ->
                 Json.parse(
                         "{\"tasks\":[{\"id\":\"db.0\",\"appId\":\"/db\",\"host\":\"a1\",\"state\":\"TASK_RUNNING\"}]}");
+            case "/slipway/v1/capacity/spread" -> spread(request);
             case "/v2/tasks/delete" -> logged("kill " + body.get("ids").texts());
             case "/services/db/v1/hosts/a1/may-stop" -> Json.object().with("reasons", Json.texts(needed));
             case "/services/db/v1/hosts/a1/in-sync" -> Json.object().with("reasons", Json.texts(behind));
@@ -146,6 +148,19 @@ class PatchTest {
             }
             default -> Json.object();
         };
+    }
+
+    /** Each question gets the next of the scripted states. */
+    private Json spread(HttpRequest request) {
+        if (request.method().equals("POST")) {
+            return logged("rebalance " + request.query().first("path").orElseThrow());
+        }
+        List<Json> apps = spreads.stream()
+                .limit(1)
+                .map(next -> logged(next).with("id", "/db").with("state", next))
+                .toList();
+        spreads = spreads.stream().skip(1).toList();
+        return Json.object().with("apps", Json.array(apps));
     }
 
     private Json logged(String line) {
@@ -272,5 +287,15 @@ class PatchTest {
         postflight = false;
         impatient("mend", INVENTORY.agents());
         assertThat(happened()).isEqualTo("reactivate a1, drain a2, run a2, reactivate a2");
+    }
+
+    @Test
+    void spreadsTheAppsOfAHostBeforeTheNextOneAndAsksANewLeaderAgain() throws IOException {
+        spreads = List.of("UNEVEN", "UNEVEN", "MOVING");
+
+        patch("mend", false, LONG, LONG).run(INVENTORY.agents());
+
+        assertThat(happened())
+                .contains("reactivate a1, UNEVEN, rebalance /db, UNEVEN, rebalance /db, MOVING, drain a2");
     }
 }

@@ -8,6 +8,7 @@ import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WorkloadsTest {
@@ -46,5 +47,12 @@ class WorkloadsTest {
         assertThat(web(3, 2).missing(before)).isEmpty();
         assertThat(web(1, 1).missing(before)).isEmpty();
         assertThat(web(3, 2).serving("a2")).isEmpty();
+    }
+
+    @Test
+    void theLastInstanceIsOnlySparedIfNoOtherHostCouldRunIt() {
+        assertThat(web(1, 1).ableToSpare("a1", Set.of("/web"), false).apps()).isEmpty();
+        assertThat(web(1, 1).ableToSpare("a1", Set.of("/web"), true).apps()).hasSize(1);
+        assertThat(web(1, 1).ableToSpare("a1", Set.of(), true).apps()).isEmpty();
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param index its index in the app
  * @param dataLocation the location of its data; null if it has none yet
  * @param failedOn the agents on which it has failed to start, the latest first; it goes there only for want of others
- * @param patient whether it may be assigned to a better place that is not {@linkplain OfferCapacity#offered offered} yet
+ * @param patient whether it may be given a better place that is not {@linkplain OfferCapacity#offered offered} yet
  */
 public record PendingInstance(
         Requirements requirements,

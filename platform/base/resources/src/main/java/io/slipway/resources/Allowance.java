@@ -35,9 +35,7 @@ return new Allowance(inLimit, inOpen);
 }
 
 /** The part of {@code free} that is allowed. */
-public Resources cut(Resources free) {
-return isAny() ? free : cut(free, name -> limit.getOrDefault(name, Long.MAX_VALUE), name -> open.getOrDefault(name, Long.MAX_VALUE));
-}
+public Resources cut(Resources free) { return isAny() ? free : cut(free, bounds(limit), bounds(open)); }
 
 /** The part of {@code free} within both bounds. Reserved resources are used first. */
 public static Resources cut(Resources free, ToLongFunction<String> limit, ToLongFunction<String> open) {
@@ -69,4 +67,6 @@ some.add(resource.with(new Value.Scalar(resource.name().equals(Resources.GPUS) ?
 }
 return false;
 }
+
+private static ToLongFunction<String> bounds(Map<String, Long> amounts) { return name -> amounts.getOrDefault(name, Long.MAX_VALUE); }
 }

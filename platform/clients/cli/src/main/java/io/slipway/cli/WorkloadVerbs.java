@@ -6,6 +6,7 @@ import io.slipway.cli.app.AppCopy;
 import io.slipway.cli.app.AppExec;
 import io.slipway.cli.app.AppFiles;
 import io.slipway.cli.app.AppLog;
+import io.slipway.cli.app.AppRebalance;
 import io.slipway.cli.app.AppRemove;
 import io.slipway.cli.app.AppRestart;
 import io.slipway.cli.app.AppResume;
@@ -40,6 +41,7 @@ final class WorkloadVerbs {
             AppScale.class,
             AppAutoscale.class,
             AppRestart.class,
+            AppRebalance.class,
             AppStop.class,
             AppResume.class,
             AppHistory.class,

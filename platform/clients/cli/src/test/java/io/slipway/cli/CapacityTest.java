@@ -55,4 +55,16 @@ class CapacityTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).isEqualTo("/web does not fit\n  too large\n");
     }
+
+    @Test
+    void rebalancingFailsForABlockedAppButItsDryRunDoesNot() {
+        String blocked = """
+                {"apps":[{"id":"/web","nodes":{"a":2},"state":"BLOCKED","detail":"it needs a budget"}]}""";
+        door.on("GET /slipway/v1/capacity/spread", 200, blocked);
+        assertThat(CommandRun.of(door, "app", "rebalance", "--dry-run").out().replaceAll(" +", " "))
+                .contains("/web a (2) blocked it needs a budget", "Automatic rebalancing is off.");
+
+        door.on("POST /slipway/v1/capacity/spread", 200, blocked);
+        assertThat(CommandRun.of(door, "app", "rebalance").err()).contains("/web was not spread: it needs a budget");
+    }
 }

@@ -3,7 +3,10 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -35,6 +38,75 @@ public final class Capacity {
     /** @param staged whether all old instances stay beside the new ones, as in a blue-green or canary release */
     public Forecast fit(Json definition, boolean staged) {
         return new Forecast(api.send("POST", PATH + "/fit?staged=" + staged, definition));
+    }
+
+    /** The apps and pods at or below a path that are not spread evenly. */
+    public Spread spread(String path) {
+        return new Spread(api.get(PATH + "/spread?path=" + Paths.segment(path)));
+    }
+
+    /** Begins to spread the apps and pods at or below a path evenly. */
+    public Spread rebalance(String path) {
+        return new Spread(api.send("POST", PATH + "/spread?path=" + Paths.segment(path), Json.MISSING));
+    }
+
+    /** As {@link #spread}, but asks again for those that can move and do not: a new leader knows no earlier request. */
+    public Spread continueRebalancing(String path) {
+        Spread spread = spread(path);
+        spread.apps().stream().filter(app -> app.state().equals("uneven")).forEach(app -> rebalance(app.id()));
+        return spread;
+    }
+
+    /** Sets whether the cluster repairs a lost spread without a request. */
+    public Spread rebalanceAutomatically(boolean on) {
+        return new Spread(api.send("PUT", PATH + "/spread?automatic=" + on, Json.MISSING));
+    }
+
+    /** The answer of {@link #spread}. */
+    public record Spread(Json json) {
+        public boolean automatic() {
+            return json.get("automatic").flag(false);
+        }
+
+        public List<AppSpread> apps() {
+            return list(json.get("apps"), AppSpread::new);
+        }
+
+        /** One that rebalancing has not finished with. */
+        public Optional<AppSpread> pending() {
+            return apps().stream()
+                    .filter(app -> app.state().equals("uneven") || app.state().equals("moving"))
+                    .findFirst();
+        }
+
+        /** Those for which a better node has room, but which cannot move now. */
+        public List<AppSpread> blocked() {
+            return apps().stream().filter(app -> app.state().equals("blocked")).toList();
+        }
+    }
+
+    /** An app or pod that is not spread evenly. */
+    public record AppSpread(Json json) {
+        public String id() {
+            return json.get("id").text("");
+        }
+
+        /** One of {@code uneven}, {@code moving}, {@code blocked} and {@code fixed}. */
+        public String state() {
+            return json.get("state").text("").toLowerCase(Locale.ROOT);
+        }
+
+        /** The number of its instances by host. */
+        public Map<String, Long> nodes() {
+            Map<String, Long> nodes = new TreeMap<>();
+            json.get("nodes").fields().forEach((host, count) -> nodes.put(host, count.number(0)));
+            return nodes;
+        }
+
+        /** The next move, or why there is none. */
+        public String detail() {
+            return json.get("detail").text("");
+        }
     }
 
     private static <T> List<T> list(Json array, Function<Json, T> each) {
@@ -180,6 +252,10 @@ public final class Capacity {
 
     /** Whether the instances of one workload find room. */
     public record Fit(Json json) {
+        public String id() {
+            return json.get("id").text("");
+        }
+
         public boolean fits() {
             return json.get("fits").flag(false);
         }

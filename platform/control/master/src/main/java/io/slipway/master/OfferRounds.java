@@ -106,7 +106,7 @@ final class OfferRounds {
                 offer.round().number(), left(offer).charged(offer.resources().without(rest), 1));
     }
 
-    /** What the scheduler could use of an offer. Only that is filtered, so more is offered when the quota leaves more. */
+    /** What the scheduler could use of an offer. Only that is filtered, so a larger allowance brings a new offer. */
     Resources usable(Offer offer) {
         return left(offer).cut(offer.resources());
     }

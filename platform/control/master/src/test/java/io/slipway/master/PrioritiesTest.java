@@ -313,4 +313,16 @@ class PrioritiesTest {
         assertThat(low.takeStatus().message())
                 .contains("SLIPWAY_PRIORITY is 'high'; expected a whole number from 0 to 1000");
     }
+
+    @Test
+    void aKillThatIsLostIsRepeatedInTheAgentsNextSession() {
+        fill(0);
+        want(high, 10, 1, 1);
+        assertThat(killed()).containsExactly("a");
+
+        agent.disconnect();
+        agent.register();
+
+        assertThat(killed()).containsExactly("a");
+    }
 }

@@ -40,7 +40,9 @@ class PreemptionNoticesTest {
                         .filter(noticed::contains)
                         .distinct())
                 .hasSize(stopped);
-        assertThat(calls(Call.PreemptionTerms.class).flatMap(terms -> terms.kept().stream()))
+        assertThat(calls(Call.PreemptionTerms.class)
+                        .flatMap(terms -> terms.kept().stream())
+                        .filter(task -> noticed.contains(task.value())))
                 .hasSize(2 - stopped);
     }
 

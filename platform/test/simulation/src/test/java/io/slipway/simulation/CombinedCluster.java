@@ -20,7 +20,9 @@ import io.slipway.routing.ServiceProxy;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.launch.TaskFactory;
+import io.slipway.scheduler.moves.Moves;
 import io.slipway.simulation.log.Flaw;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,6 +155,28 @@ final class CombinedCluster {
                 + (response.status() < 400 ? "" : " " + response.text()));
         assertThat(response.status()).as("the status of the last request").isNotIn(400, 500);
         return response;
+    }
+
+    /** How many instances of an app or pod serve on each agent. */
+    List<Integer> instancesByAgent(PathId app) {
+        return world.agents().stream()
+                .map(agent -> (int) agent.tasks()
+                        .filter(SimulatedTask::serves)
+                        .flatMap(task -> InstanceId.ofTask(task.info().taskId()).stream())
+                        .map(InstanceId.Ref::instance)
+                        .filter(instance -> instance.app().equals(app))
+                        .distinct()
+                        .count())
+                .toList();
+    }
+
+    Moves.SpreadReport spread(String path, boolean rebalance) {
+        world.until("a master leads", () -> leader().isPresent(), Duration.ofMinutes(1));
+        return ask(leader -> leader.node()
+                        .master()
+                        .fleet()
+                        .thenCompose(fleet -> leader.scheduler().spread(fleet, PathId.absolute(path), rebalance)))
+                .orElseThrow();
     }
 
     void note(String what) {

@@ -114,6 +114,8 @@ final class CombinedRun {
     /** @throws AssertionError at the first violation of a rule, with all that was done before */
     void run() {
         try {
+            CombinedSpread spread = new CombinedSpread(cluster, this::pass);
+            spread.install();
             install();
             dice.start(50, 0.05);
             for (int round = 0; round < ROUNDS; round++) {
@@ -122,6 +124,7 @@ final class CombinedRun {
             }
             settle();
             clocks.checkRecovered(this::pass);
+            spread.checkCalm();
         } catch (AssertionError e) {
             throw new AssertionError(
                     e.getMessage() + "\nat " + world.time().now() + ", after:\n" + String.join("\n", cluster.story), e);

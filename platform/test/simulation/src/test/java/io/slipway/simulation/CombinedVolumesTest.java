@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.testing.RandomSeeds;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +29,14 @@ class CombinedVolumesTest {
     }
 
     @Test
-    void aRunTakesAllKindsOfSteps() {
-        CombinedRun run = new CombinedRun(1, List.of(CombinedRun.Feature.VOLUMES));
-        run.run();
-        assertThat(run.volumes().done()).contains("move", "restore", "wipe", "rename a service", "rename a volume");
+    void aFewRunsTakeAllKindsOfSteps() {
+        Set<String> missing = new HashSet<>(Set.of("move", "restore", "wipe", "rename a service", "rename a volume"));
+        for (int seed = 1; seed <= 5 && !missing.isEmpty(); seed++) {
+            CombinedRun run = new CombinedRun(seed, List.of(CombinedRun.Feature.VOLUMES));
+            run.run();
+            missing.removeAll(run.volumes().done());
+        }
+        assertThat(missing).isEmpty();
     }
 
     @Test

@@ -24,6 +24,7 @@ public final class PolicyCommand {
     static final String PATH = "Path of a group, app or pod. The job shop.report has the path /shop/report.";
     static final String POWERS = "One of root, user=NAME, privileged, capability=NAME, host-path=PATH,"
             + " host-path-ro=PATH, volume=NAME, device=PATH, host-namespace=KIND, network=NAME, seccomp=PROFILE,"
-            + " parameter=KEY, registry=PREFIX, unlimited=cpus|mem, priority=NUMBER, no-priority, process,"
+            + " parameter=KEY, registry=PREFIX, unlimited=cpus|mem, priority=NUMBER, no-priority,"
+            + " protected=PERCENT, process,"
             + " cluster-origin and unconfined. Without a value it means all values.";
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "%nExamples:",
             "  slipway policy deny /shop/vpn capability=NET_ADMIN",
             "  slipway policy deny / registry --except registry=registry.example.com",
-            "  slipway policy deny /lab no-priority"
+            "  slipway policy deny /lab no-priority protected"
         })
 final class PolicyDeny extends PolicyChangeCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = PolicyCommand.PATH)

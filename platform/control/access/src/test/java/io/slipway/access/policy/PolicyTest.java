@@ -7,6 +7,7 @@ import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,5 +138,20 @@ class PolicyTest {
         PolicyCore restored = new PolicyCore();
         restored.restore(core.snapshot());
         assertThat(restored.state()).isEqualTo(state);
+    }
+
+    @Test
+    void theNearestRuleBoundsWhatAnAppProtects() {
+        PolicyState state = PolicyState.EMPTY
+                .with(PathId.absolute("/lab"), policy -> policy.with(new Rule(false, Permit.parse("protected"))))
+                .with(PathId.absolute("/lab/web"), policy -> policy.with(new Rule(true, Permit.parse("protected=50"))));
+
+        assertThat(Stream.of("/shop", "/lab/batch", "/lab/web")
+                        .map(PathId::absolute)
+                        .map(state.withSwitches(true, false)::protectedPercent))
+                .containsExactly(100, 0, 50);
+        assertThat(state.protectedPercent(PathId.absolute("/lab/web")))
+                .as("while policies are only reported")
+                .isEqualTo(100);
     }
 }

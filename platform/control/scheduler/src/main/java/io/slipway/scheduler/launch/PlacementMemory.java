@@ -9,12 +9,10 @@ import io.slipway.scheduler.instance.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -31,7 +29,7 @@ public final class PlacementMemory {
 
     private final LongSupplier nanos;
     private final Map<PathId, Long> deferredSince = new HashMap<>();
-    private final Set<PathId> owed = new HashSet<>();
+    private final Map<PathId, Integer> owed = new HashMap<>();
     private final Map<InstanceId, List<AgentId>> failedOn = new LinkedHashMap<>();
 
     PlacementMemory(LongSupplier nanos) {
@@ -79,16 +77,16 @@ public final class PlacementMemory {
 
     /** An instance of the app has stopped to make room for its own replacement. */
     public void owe(PathId app) {
-        owed.add(app);
+        owed.merge(app, 1, Integer::sum);
     }
 
     /** Whether the app comes before others that wait. */
     boolean isOwed(PathId app) {
-        return owed.contains(app);
+        return owed.containsKey(app);
     }
 
     /** An instance of the app has got an offer. */
     void assigned(PathId app) {
-        owed.remove(app);
+        owed.computeIfPresent(app, (same, count) -> count == 1 ? null : Integer.valueOf(count - 1));
     }
 }

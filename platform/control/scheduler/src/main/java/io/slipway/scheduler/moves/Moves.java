@@ -71,8 +71,8 @@ public final class Moves {
                 .forEach(instance -> {
                     builder.dismiss(instance, Goal.STOPPED, "its agent is being drained");
                     changed.add(instance.app());
+                    stoppedFirst.accept(instance.app());
                 });
-        changed.forEach(stoppedFirst);
         changed.addAll(rebalancer.step(builder, survey, clock.nanoTime()));
         return changed;
     }

@@ -2,6 +2,7 @@ package io.slipway.scheduler.moves;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.scheduler.decision.DecisionBuilder;
+import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ final class Rebalancer {
     /** A scan takes longer in a larger cluster, so the next one comes a second later for so many apps times nodes. */
     private static final int SCANNED_PER_SECOND = 50_000;
 
-    /** How long a spread must have been lost before it is repaired without a request. A node may be about to fail again. */
+    /** A lost spread is repaired without a request only after this time, because a node may fail again. */
     private static final Duration CALM = Duration.ofMinutes(1);
 
     /** The time between two moves that nobody has asked for. */
@@ -99,26 +100,30 @@ final class Rebalancer {
         }
         Optional<SpreadCheck> check = SpreadCheck.of(survey, id)
                 .filter(any -> requested || survey.core().rebalances());
-        Optional<SpreadCheck.Proposal> proposal =
-                check.flatMap(one -> one.propose(requested)).filter(one -> one.source() != null);
-        if (proposal.isEmpty()) {
+        Optional<SpreadCheck.Proposal> proposal = check.flatMap(one -> one.propose(requested));
+        if (proposal.filter(one -> !one.startsFirst()).isPresent()
+                && (builder.size() > 0 || holdsQuota(survey.core()))) {
+            return false;
+        }
+        if (proposal.map(SpreadCheck.Proposal::source).isEmpty()) {
             queue.remove(id);
             return false;
         }
-        Move move = new Move(survey.core(), proposal.get(), check.orElseThrow().distribution(), nowNanos);
+        Move move = new Move(
+                survey.core(), proposal.orElseThrow(), check.orElseThrow().distribution(), nowNanos);
         if (!move.startsFirst) {
-            if (!moves.isEmpty()
-                    || queue.keySet().stream()
-                            .anyMatch(other ->
-                                    survey.core().instances().counts(other).ending() > 0)
-                    || builder.size() > 0) {
-                return false; // the other moves give their quota back
-            }
             builder.restart(move.source, Move.REASON);
             stoppedFirst.accept(id);
         }
         moves.put(id, move);
         return true;
+    }
+
+    /** Whether moves use further instances, whose room they will give back. */
+    private boolean holdsQuota(SchedulerCore core) {
+        return !moves.isEmpty()
+                || queue.keySet().stream()
+                        .anyMatch(app -> core.instances().counts(app).ending() > 0);
     }
 
     private boolean end(PathId id, Move.Progress progress, long nowNanos) {
