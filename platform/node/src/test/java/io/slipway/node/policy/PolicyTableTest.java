@@ -174,7 +174,8 @@ class PolicyTableTest {
         assertThat(ROWS)
                 .extracting(Row::name)
                 .hasSameElementsAs(Stream.of(Power.values())
-                        .filter(power -> power != Power.UNCONFINED && power != Power.CLUSTER_ORIGIN)
+                        .filter(power ->
+                                power != Power.UNCONFINED && power != Power.CLUSTER_ORIGIN && power != Power.PROTECTED)
                         .map(Power::word)
                         .toList());
     }
