@@ -18,11 +18,21 @@ public final class AppEndpoints {
     private final Supplier<List<Version>> source;
     private volatile @Nullable List<Version> versions;
 
-    /** A definition of the app, and the tasks that run it. */
-    public record Version(RunSpec app, List<Endpoint> endpoints) {
-        /** Copies the list. */
+    /**
+     * A definition of the app, and the tasks that run it.
+     *
+     * @param unreachable for load balancers: the tasks on agents that the masters have lost, in their last known state
+     */
+    public record Version(RunSpec app, List<Endpoint> endpoints, List<Endpoint> unreachable) {
+        /** Copies the lists. */
         public Version {
             endpoints = List.copyOf(endpoints);
+            unreachable = List.copyOf(unreachable);
+        }
+
+        /** Creates a version without unreachable tasks. */
+        public Version(RunSpec app, List<Endpoint> endpoints) {
+            this(app, endpoints, List.of());
         }
     }
 

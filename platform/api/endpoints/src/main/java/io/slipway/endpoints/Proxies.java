@@ -59,8 +59,14 @@ public final class Proxies {
      *
      * @param task the task that it runs in; may be empty
      * @param faults all that it cannot do, the refusals included
+     * @param backends what its own checks say about each app that it routes
      */
-    public record About(String task, List<Refusal> refusals, List<Fault> faults) {
+    public record About(String task, List<Refusal> refusals, List<Fault> faults, List<Backends> backends) {
+        /** Creates a report without the results of checks. */
+        public About(String task, List<Refusal> refusals, List<Fault> faults) {
+            this(task, refusals, faults, List.of());
+        }
+
         /** Without faults. */
         public About(String task, List<Refusal> refusals) {
             this(task, refusals, List.of());
@@ -77,6 +83,13 @@ public final class Proxies {
      * @param critical whether it cannot apply its configuration
      */
     public record Fault(String app, String reason, boolean critical) {}
+
+    /**
+     * Whether a load balancer reaches an app.
+     *
+     * @param failure names a route of the app that has no working backend; empty if the app is served
+     */
+    public record Backends(String app, String failure) {}
 
     /** @param due when it should have asked again, in nanoseconds */
     private record Proxy(String name, ProxyKind kind, Map<String, TaskTraffic> tasks, About about, long due) {
@@ -270,9 +283,13 @@ public final class Proxies {
         });
     }
 
-    /** What all load balancers report about themselves. */
+    /** What all load balancers report about themselves. The checks of a silent one are out of date, and left out. */
     public synchronized List<About> balancers() {
-        return present(Set.of(ProxyKind.EDGE)).map(Proxy::about).toList();
+        return present(Set.of(ProxyKind.EDGE))
+                .map(proxy -> isSilent(proxy)
+                        ? new About(proxy.about.task, proxy.about.refusals, proxy.about.faults)
+                        : proxy.about)
+                .toList();
     }
 
     /** Why a load balancer leaves out a version of an app; empty if none does. */

@@ -109,7 +109,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         AppEndpoints.Version main = versions.stream()
                 .reduce((one, later) -> share(one) > share(later) ? one : later)
                 .orElseThrow();
-        ObjectNode json = json(new AppEndpoints.Version(main.app(), known.endpoints()));
+        ObjectNode json = json(new AppEndpoints.Version(main.app(), known.endpoints(), main.unreachable()));
         return versions.size() == 1 ? json : json.set("versions", Json.array(versions, EndpointsApi::json));
     }
 
@@ -134,6 +134,9 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         });
         app.servicePorts().forEach(json.putArray("servicePorts")::add);
         app.httpPortIndexes().forEach(json.putArray("httpPortIndexes")::add);
+        if (!known.unreachable().isEmpty()) {
+            json.set("unreachable", Json.array(known.unreachable(), EndpointsApi::json));
+        }
         return json.set("endpoints", Json.array(known.endpoints(), EndpointsApi::json));
     }
 

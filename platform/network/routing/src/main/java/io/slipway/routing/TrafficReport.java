@@ -27,7 +27,8 @@ record TrafficReport(
         Optional<String> task,
         @JsonSetter(contentNulls = Nulls.FAIL) List<OfTask> tasks,
         @JsonSetter(contentNulls = Nulls.FAIL) List<Refusal> refused,
-        @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Fault> faults) {
+        @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Fault> faults,
+        @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Backends> backends) {
     static final JsonCodec JSON = new JsonCodec(JsonForms.LONG_OR_TEXT);
 
     private static final int NAME_MAX = 255;
@@ -53,6 +54,6 @@ record TrafficReport(
     }
 
     Proxies.About about() {
-        return new Proxies.About(task.orElse(""), refused, faults);
+        return new Proxies.About(task.orElse(""), refused, faults, backends);
     }
 }

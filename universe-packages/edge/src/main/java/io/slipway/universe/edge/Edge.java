@@ -117,6 +117,16 @@ final class Edge {
         return state.serves() ? balancer.traffic() : Map.of();
     }
 
+    /** What fails for each routed app; see {@link Outages#of}. */
+    synchronized Map<String, String> outages() throws IOException {
+        return state.serves() ? Outages.of(routes, balancer.working()) : Map.of();
+    }
+
+    /** See {@link Balancer#avoidHangs}. */
+    synchronized List<Route.Server> avoidHangs(Map<Route.Server, Boolean> answers) throws IOException {
+        return state.serves() ? balancer.avoidHangs(routes.all(), answers) : List.of();
+    }
+
     /** HAProxy starts when both are known: before that, clients are better off with another instance. */
     private void apply() throws InterruptedException {
         if (!hasApps || thumbprint == null) {

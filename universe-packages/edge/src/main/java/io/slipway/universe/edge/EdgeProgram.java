@@ -185,6 +185,7 @@ public final class EdgeProgram {
                 .filter(any -> !directory.isEmpty());
         long interval = TimeUnit.SECONDS.toMillis(Long.parseLong(setting("EDGE_CERTIFICATE_SECONDS", "60")));
         repeat("apps", this::followApps);
+        repeat("tasks that hang", new HangProbes(edge)::round);
         repeat("reports of traffic", () -> {
             reports.send();
             return 0L;

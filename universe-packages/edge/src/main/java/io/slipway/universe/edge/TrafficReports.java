@@ -38,6 +38,7 @@ final class TrafficReports {
                 .with("id", id)
                 .with("host", host)
                 .with("task", task)
+                .with("backends", backends())
                 .with(
                         "refused",
                         Json.array(edge.refused().stream()
@@ -64,6 +65,14 @@ final class TrafficReports {
             throw new IOException("the cluster has answered " + response.status());
         }
         wanted = Json.parse(response.body()).get("tasks").texts();
+    }
+
+    private Json backends() throws IOException {
+        return Json.array(edge.outages().entrySet().stream()
+                .map(app -> Json.object()
+                        .with("app", app.getKey())
+                        .with("failure", app.getValue().isEmpty() ? "" : "edge on " + host + " " + app.getValue()))
+                .toList());
     }
 
     private static Json json(Routes.Refused version) {

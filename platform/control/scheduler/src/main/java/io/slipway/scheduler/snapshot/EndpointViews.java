@@ -89,20 +89,26 @@ public final class EndpointViews {
             definitions.put(configuredAt(kept), kept);
         }
         Map<Instant, List<Endpoint>> endpoints = new HashMap<>();
-        instances.stream().filter(EndpointViews::isEndpoint).forEach(instance -> {
-            RunSpec own = definitions.get(instance.configVersion());
-            if (own == null) {
-                own = instance.definitionIn(history).orElse(app);
-                definitions.putIfAbsent(configuredAt(own), own);
-            }
-            endpoints
-                    .computeIfAbsent(configuredAt(own), any -> new ArrayList<>())
-                    .add(endpoint(own, instance));
-        });
+        Map<Instant, List<Endpoint>> unreachable = new HashMap<>();
+        instances.stream()
+                .filter(one -> isEndpoint(one) || (mayStillServe(one) && app.isBalanced()))
+                .forEach(instance -> {
+                    RunSpec own = definitions.get(instance.configVersion());
+                    if (own == null) {
+                        own = instance.definitionIn(history).orElse(app);
+                        definitions.putIfAbsent(configuredAt(own), own);
+                    }
+                    (isEndpoint(instance) ? endpoints : unreachable)
+                            .computeIfAbsent(configuredAt(own), any -> new ArrayList<>())
+                            .add(endpoint(own, instance));
+                });
         return definitions.values().stream()
                 .sorted(Comparator.comparing(
                         one -> configuredAt(one).equals(configuredAt(app)) ? Instant.MAX : configuredAt(one)))
-                .map(one -> new Version(one, endpoints.getOrDefault(configuredAt(one), List.of())))
+                .map(one -> new Version(
+                        one,
+                        endpoints.getOrDefault(configuredAt(one), List.of()),
+                        unreachable.getOrDefault(configuredAt(one), List.of())))
                 .toList();
     }
 
@@ -122,9 +128,8 @@ public final class EndpointViews {
         boolean both = ofOld > 0 && ofNew > 0;
         return versions.stream()
                 .map(version -> isNew.test(version)
-                        ? weighted(version, split.share(true) == 0 && old > 0, both ? ofNew * scale : Endpoint.WEIGHT)
-                        : weighted(
-                                version, split.share(false) == 0 && fresh > 0, both ? ofOld * scale : Endpoint.WEIGHT))
+                        ? weighted(version, split.share(true) == 0, old > 0, both ? ofNew * scale : Endpoint.WEIGHT)
+                        : weighted(version, split.share(false) == 0, fresh > 0, both ? ofOld * scale : Endpoint.WEIGHT))
                 .toList();
     }
 
@@ -134,7 +139,8 @@ public final class EndpointViews {
                 .count();
     }
 
-    private static Version weighted(Version version, boolean standsBy, double weight) {
+    private static Version weighted(Version version, boolean noShare, boolean otherServes, double weight) {
+        boolean standsBy = noShare && otherServes;
         return new Version(
                 version.app(),
                 version.endpoints().stream()
@@ -148,7 +154,15 @@ public final class EndpointViews {
                                 (int) Math.max(1, Math.round(weight)),
                                 one.containers(),
                                 one.index()))
-                        .toList());
+                        .toList(),
+                noShare ? List.of() : version.unreachable());
+    }
+
+    private static boolean mayStillServe(Instance instance) {
+        return instance.condition().isUnreachable()
+                && instance.goal().stays()
+                && instance.killReason() == null
+                && !instance.isPaused();
     }
 
     private static boolean isEndpoint(Instance instance) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,7 @@ public final class Balancer {
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
 
     private final HaProxy haproxy;
+    private final Hangs hangs = new Hangs();
     private Map<String, Slots> slots = Map.of();
     private Set<Integer> ports = Set.of();
     private UnservedCounter unserved = new UnservedCounter(List.of());
@@ -82,6 +84,7 @@ public final class Balancer {
                 route -> Objects.requireNonNull(fresh.get(route.name())).lines()));
         slots = fresh;
         figures.clear();
+        hangs.reloaded();
         unserved = new UnservedCounter(routes);
         structure = next;
         ports = routes.stream().map(Route::port).collect(Collectors.toSet());
@@ -119,6 +122,32 @@ public final class Balancer {
                         new Traffic(0, 1, 0, 0, 0),
                         (known, idle) -> known.open() > 0 ? known : known.plus(idle)));
         return all;
+    }
+
+    /** The names of the routes that have a working backend. */
+    public Set<String> working() throws IOException {
+        return hangs.working(haproxy.statistics());
+    }
+
+    /**
+     * Takes out the servers that hang, puts back those that answer again, and returns those to probe next.
+     *
+     * @param answers whether each server has answered its probe since the last call
+     */
+    public List<Route.Server> avoidHangs(List<Route> routes, Map<Route.Server, Boolean> answers) throws IOException {
+        long nanos = Clock.system().nanoTime();
+        answers.forEach((server, answered) -> hangs.probed(server, answered, nanos));
+        Map<String, Route.Server> servers = new HashMap<>();
+        routes.stream()
+                .filter(Hangs::watches)
+                .flatMap(route -> Stream.ofNullable(slots.get(route.name())))
+                .forEach(own -> servers.putAll(own.tasks()));
+        List<Route.Server> suspects =
+                hangs.suspects(servers.isEmpty() ? List.of() : haproxy.statistics(), servers, nanos);
+        for (String command : hangs.commands()) {
+            send(command);
+        }
+        return suspects;
     }
 
     private Map<String, Traffic> measured(List<Map<String, String>> rows) throws IOException {

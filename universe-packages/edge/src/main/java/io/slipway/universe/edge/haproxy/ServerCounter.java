@@ -33,10 +33,7 @@ final class ServerCounter {
             return new Traffic(weight, open, 0, 0, 0);
         }
         long failed = number(row, "econ") + number(row, "eresp");
-        long known = failed
-                + Stream.of("1xx", "2xx", "3xx", "4xx", "5xx", "other")
-                        .mapToLong(kind -> number(row, "hrsp_" + kind))
-                        .sum();
+        long known = failed + responses(row);
         long begun = number(row, "stot");
         // The counters of a row are not read at one instant, so the aborts have to confirm the difference.
         long missing = Math.max(unanswered, Math.min(begun - open - known, number(row, "cli_abrt")));
@@ -51,6 +48,12 @@ final class ServerCounter {
         results = known;
         unanswered = missing;
         return new Traffic(weight, open, known + missing, failed + missing + number(row, "hrsp_5xx"), millis);
+    }
+
+    static long responses(Map<String, String> row) {
+        return Stream.of("1xx", "2xx", "3xx", "4xx", "5xx", "other")
+                .mapToLong(kind -> number(row, "hrsp_" + kind))
+                .sum();
     }
 
     static long number(Map<String, String> row, String column) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One version of an app, as {@code /net/v1/endpoints} has it.
@@ -21,6 +22,9 @@ public record App(
         List<Integer> httpPorts,
         Duration responseTime,
         List<Task> tasks) {
+    /** Stands before the last known state of a task whose agent the masters have lost. */
+    static final String UNREACHABLE = "UNREACHABLE_";
+
     /** @param ports on its host; -1 for one that only its container has */
     public record Task(String id, String host, List<Integer> ports, String state, int weight) {}
 
@@ -43,14 +47,18 @@ public record App(
                 numbers(json.get("servicePorts")),
                 numbers(json.get("httpPortIndexes")),
                 Duration.ofSeconds(json.get("responseSeconds").number(10)),
-                json.get("endpoints").items().stream()
-                        .map(task -> new Task(
-                                task.get("task").text(""),
-                                task.get("host").text(""),
-                                numbers(task.get("ports")),
-                                task.get("state").text(""),
-                                (int) task.get("weight").number(100)))
+                Stream.concat(tasks(json.get("endpoints"), ""), tasks(json.get("unreachable"), UNREACHABLE))
                         .toList());
+    }
+
+    private static Stream<Task> tasks(Json list, String statePrefix) {
+        return list.items().stream()
+                .map(task -> new Task(
+                        task.get("task").text(""),
+                        task.get("host").text(""),
+                        numbers(task.get("ports")),
+                        statePrefix + task.get("state").text(""),
+                        (int) task.get("weight").number(100)));
     }
 
     private static List<Integer> numbers(Json json) {

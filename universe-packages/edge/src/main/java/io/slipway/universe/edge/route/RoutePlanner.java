@@ -79,7 +79,8 @@ public record RoutePlanner(
         }
         List<Route> routes =
                 services.values().stream().flatMap(RoutePlanner::inUse).toList();
-        return new Routes(routes, Map.copyOf(problems), claims.owners(), claims.contested(), served, refused);
+        return new Routes(
+                routes, Map.copyOf(problems), claims.owners(), claims.contested(), served, refused, appsOf(wishes));
     }
 
     private record Planned(Route route, boolean serves) {}
@@ -122,22 +123,40 @@ public record RoutePlanner(
         return route.port();
     }
 
-    /** A new leader has no results of checks at first. Tasks that are about to stop are better than none. */
+    /** A new leader has no results of checks at first. */
     private List<Route.Server> servers(
             List<Wish> same, Set<String> servedBefore, Set<String> served, Map<String, String> problems) {
         List<Route.Server> ready = new ArrayList<>();
-        List<Route.Server> stopping = new ArrayList<>();
+        List<Route.Server> lastResort = new ArrayList<>();
         for (Wish wish : same) {
             for (App.Task task : wish.labels().app().tasks()) {
                 boolean known = servedBefore.contains(task.id());
                 boolean serves = serves(task, servedBefore);
-                if (serves || (known && task.state().equals("STOPPING"))) {
+                if (serves || isLastResort(task, known)) {
                     served.add(task.id());
-                    server(wish.labels(), task, problems).ifPresent((serves ? ready : stopping)::add);
+                    server(wish.labels(), task, problems).ifPresent((serves ? ready : lastResort)::add);
                 }
             }
         }
-        return ready.isEmpty() ? stopping : ready;
+        return ready.isEmpty() ? lastResort : ready;
+    }
+
+    /** A task that is about to stop, or that the masters have lost, is better than none. HAProxy checks it. */
+    private static boolean isLastResort(App.Task task, boolean hasServed) {
+        return switch (task.state()) {
+            case App.UNREACHABLE + "READY" -> true;
+            case "STOPPING", App.UNREACHABLE + "UNCHECKED" -> hasServed;
+            default -> false;
+        };
+    }
+
+    /** The ids of the apps behind each route. A deployment group has several. */
+    private static Map<String, Set<String>> appsOf(Map<String, List<Wish>> wishes) {
+        Map<String, Set<String>> apps = new HashMap<>();
+        wishes.forEach((route, same) -> apps.put(
+                route,
+                Set.copyOf(same.stream().map(wish -> wish.labels().app().id()).toList())));
+        return apps;
     }
 
     private Optional<Route.Server> server(PortLabels labels, App.Task task, Map<String, String> problems) {

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param contested those of {@code owners} that another service wants too
  * @param served the tasks that have been ready
  * @param refused the versions that are left out because of their labels
+ * @param apps the ids of the apps behind each route, by its name
  */
 public record Routes(
         List<Route> all,
@@ -19,7 +20,8 @@ public record Routes(
         Map<String, String> owners,
         Map<String, String> contested,
         Set<String> served,
-        List<Refused> refused) {
+        List<Refused> refused,
+        Map<String, Set<String>> apps) {
     /** A version of an app, and what is wrong with its labels. */
     public record Refused(String app, String configuredAt, String reason) {}
 
@@ -30,6 +32,6 @@ public record Routes(
 
     /** Before the first apps are known. */
     public static Routes first(Map<String, String> owners) {
-        return new Routes(List.of(), Map.of(), owners, owners, Set.of(), List.of());
+        return new Routes(List.of(), Map.of(), owners, owners, Set.of(), List.of(), Map.of());
     }
 }

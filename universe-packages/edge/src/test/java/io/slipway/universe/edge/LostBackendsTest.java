@@ -1,0 +1,120 @@
+package io.slipway.universe.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.slipway.client.json.Json;
+import io.slipway.testing.Await;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
+import io.slipway.universe.edge.route.App;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a real HAProxy does, and what edge reports, when tasks or their hosts are lost. */
+@Timeout(180)
+@Needs(Need.HAPROXY)
+class LostBackendsTest extends EdgeFixture {
+    LostBackendsTest() throws IOException {}
+
+    @Test
+    void reportsTheAppsWithoutAWorkingBackend() throws IOException, InterruptedException {
+        int dead = Ports.free();
+        int port = Ports.free();
+        route(
+                app("/dead", "VHOST=dead", dead),
+                app("/half", "VHOST=half", Ports.free(), backend("half")),
+                app("/none", "PORT=" + port),
+                app("/unrouted", "PORT=0"));
+        Await.until("the check to fail", () -> !edge.outages().get("/dead").isEmpty());
+        assertThat(edge.outages())
+                .isEqualTo(Map.of(
+                        "/dead",
+                        "has no working backend for dead: it gets no answer from 127.0.0.1:" + dead,
+                        "/half",
+                        "",
+                        "/none",
+                        "has no working backend for the port " + port));
+    }
+
+    private void routeUnreachable(int port, String replacement) throws InterruptedException {
+        edge.takeApps(App.versions(
+                Json.parse("""
+                {"id":"/db","labels":{"HAPROXY_GROUP":"external","HAPROXY_0_VHOST":"a"},"servicePorts":[0],
+                 "unreachable":[{"task":"old","host":"127.0.0.1","ports":[%d],"state":"READY"}],
+                 "endpoints":[{"task":"new","host":"127.0.0.1","ports":[%d],"state":"%s"}]}""".formatted(port, servers.get(0).getAddress().getPort(), replacement))));
+    }
+
+    @Test
+    void keepsAnUnreachableTaskUntilAnotherServes() throws IOException, InterruptedException {
+        backend("new");
+        int old = backend("old");
+        routeUnreachable(old, "UNCHECKED");
+        assertThat(get(http, "a", "/")).endsWith("old / [http]");
+        assertThat(edge.outages()).containsEntry("/db", "");
+        routeUnreachable(old, "READY");
+        assertThat(List.of(get(http, "a", "/"), get(http, "a", "/")))
+                .allMatch(answer -> answer.endsWith("new / [http]"));
+    }
+
+    /** Until it is started, the kernel accepts its connections and nothing reads them. */
+    private HttpServer frozen() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 1000);
+        servers.add(server);
+        return server;
+    }
+
+    private Socket request(String host) throws IOException {
+        Socket client = new Socket(LOOPBACK, http);
+        client.getOutputStream()
+                .write(("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        return client;
+    }
+
+    private void probeUntil(String what, Callable<Boolean> condition) {
+        HangProbes probes = new HangProbes(edge);
+        Await.until(what, () -> probes.round() > 0 && condition.call());
+    }
+
+    private String firstState() throws IOException {
+        return status().get("backends").items().get(0).get("state").text("");
+    }
+
+    @Test
+    void aFrozenTaskIsOutUntilItAnswersAndTheOnlyOneIsReported() throws IOException, InterruptedException {
+        HttpServer one = frozen();
+        HttpServer only = frozen();
+        route(
+                app("/a", "VHOST=a;BALANCE=first", one.getAddress().getPort(), backend("well")),
+                app("/b", "VHOST=b", only.getAddress().getPort()));
+        long start = System.nanoTime();
+        Socket first = request("a");
+        Socket second = request("b");
+        try (first;
+                second) {
+            probeUntil("the frozen task to be out", () -> firstState().equals("unreachable"));
+            System.out.println("a frozen task was out after " + Duration.ofNanos(System.nanoTime() - start));
+            probeUntil("the report", () -> !edge.outages().get("/b").isEmpty());
+            assertThat(get(http, "a", "/")).endsWith("well / [http]");
+            assertThat(edge.outages()).containsEntry("/a", "");
+            assertThat(haproxy.statistics())
+                    .filteredOn(row -> row.get("svname").equals("BACKEND"))
+                    .allMatch(row -> row.get("status").equals("UP"));
+        } finally {
+            one.start();
+            only.start();
+        }
+        probeUntil(
+                "both to be back",
+                () -> firstState().equals("up") && edge.outages().get("/b").isEmpty());
+    }
+}
