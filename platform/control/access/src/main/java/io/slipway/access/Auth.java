@@ -23,11 +23,14 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -39,6 +42,8 @@ import java.util.stream.Collectors;
 
 /** Authentication and authorization at the front door of a master. Thread-safe. */
 public final class Auth implements AutoCloseable {
+    private static final UnitHealth.Unit UNIT =
+            new UnitHealth.Unit("slipway-auth", "Slipway Logins", "Logs users in, and checks them at the provider");
     private static final int WORKERS = 2;
     private static final int PROVIDER_THREADS = 16;
 
@@ -57,6 +62,7 @@ public final class Auth implements AutoCloseable {
     private final AuthApi routes;
     private final String salt;
     private final HttpHandler api;
+    private final Optional<SingleSignOn> singleSignOn;
 
     /**
      * The audit log.
@@ -116,14 +122,11 @@ public final class Auth implements AutoCloseable {
                 new ReplicationLag(loop, directory::isLeading, config.awaited()));
         AuthApi.Cluster cluster =
                 new AuthApi.Cluster(config.version(), config.address(), config.secure(), config.authority());
-        this.api = config.on()
-                ? routes.routes(
-                        cluster,
-                        passwords,
-                        cryptoExecutor,
-                        loop.clock(),
-                        auditLog.api(),
-                        new SingleSignOn(directory, context, providerThreads, sessions))
+        this.singleSignOn = config.on()
+                ? Optional.of(new SingleSignOn(directory, context, providerThreads, sessions))
+                : Optional.empty();
+        this.api = singleSignOn.isPresent()
+                ? routes.routes(cluster, passwords, cryptoExecutor, loop.clock(), auditLog.api(), singleSignOn.get())
                 : routes.routesWithoutLogin(cluster);
     }
 
@@ -157,6 +160,12 @@ public final class Auth implements AutoCloseable {
                 threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), Daemons.named(name));
         worker.allowCoreThreadTimeOut(true);
         return worker;
+    }
+
+    /** A failing identity provider is a problem, but no fault of this master. */
+    public UnitHealth health() {
+        return UNIT.well(config.on() ? "logins are on" : "logins are off")
+                .withProblems(singleSignOn.map(SingleSignOn::problems).orElse(List.of()));
     }
 
     /** Whether users have to log in. */

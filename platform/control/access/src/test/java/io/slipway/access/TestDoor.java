@@ -91,6 +91,8 @@ public final class TestDoor {
 
     private final MemoryDisk disk = new MemoryDisk();
     private final Random random = new Random(DOORS.incrementAndGet());
+    public Auth auth;
+
     private final Executor crypto;
     private MemoryLog log;
     private HttpHandler door;
@@ -119,7 +121,7 @@ public final class TestDoor {
                 .withPaths(PATHS)
                 .withSights(new Sights(() -> teams, () -> policies))
                 .withAwaited(() -> awaited);
-        Auth auth = Auth.on(
+        auth = Auth.on(
                 crypto,
                 TestKeys::signing,
                 config,

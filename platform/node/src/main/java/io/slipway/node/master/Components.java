@@ -115,7 +115,10 @@ public final class Components {
             Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),
             Wiring.running(Secrets.COMPONENT, Components::secrets),
             Wiring.running(TeamsApi.COMPONENT, Components::teams),
-            Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
+            Wiring.running(
+                    AuthApi.COMPONENT,
+                    context -> Started.serving(context.shared().auth().api())
+                            .withHealth(context.shared().auth()::health)),
             Wiring.serving(
                     DataBackupsApi.COMPONENT,
                     context -> new DataBackupsApi(context.shared().volumeBackups())),

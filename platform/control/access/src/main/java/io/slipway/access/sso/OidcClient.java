@@ -60,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://openid.net/specs/openid-connect-core-1_0.html">OpenID Connect Core 1.0</a>
  */
 final class OidcClient {
+    static final String REFUSES_CLIENT = "the provider refuses the client";
+
     private static final List<String> USUAL_SCOPES = List.of("openid", "profile", "email", "groups", "offline_access");
     private static final Set<String> WRONG_CLIENT = Set.of("invalid_client", "unauthorized_client");
 
@@ -110,7 +112,12 @@ final class OidcClient {
             throw ProviderConnection.failure("the provider has no public key at " + metadata.getJWKSetURI()
                     + "; let it sign ID tokens with RS256 or ES256");
         }
-        TokenResponse unused = request(grant(madeUp, madeUp.state()));
+        TokenResponse response = request(grant(madeUp, madeUp.state()));
+        // Some providers answer a wrong code with 500.
+        if (response instanceof TokenErrorResponse failed
+                && failed.getErrorObject().getHTTPStatusCode() > 501) {
+            throw ProviderConnection.failure(metadata.getTokenEndpointURI() + " answers with " + describe(response));
+        }
     }
 
     /** Where the browser logs in. */
@@ -182,8 +189,8 @@ final class OidcClient {
                 && (failed.getErrorObject().getHTTPStatusCode() == 401
                         || WRONG_CLIENT.contains(
                                 String.valueOf(failed.getErrorObject().getCode())))) {
-            throw ProviderConnection.failure("the provider refuses the client '" + provider.clientId() + "' ("
-                    + describe(response) + "); check its id, its secret and its redirect addresses");
+            throw ProviderConnection.failure(REFUSES_CLIENT + " '" + provider.clientId() + "' (" + describe(response)
+                    + "); check its id, its secret and its redirect addresses");
         }
         return response;
     }

@@ -9,7 +9,9 @@ import io.slipway.access.users.Provider;
 import io.slipway.access.users.RemoteAccount;
 import io.slipway.access.users.User;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.time.Clock;
 import java.net.URI;
@@ -54,6 +56,7 @@ public final class SingleSignOn {
     private final Clock clock;
     private final Executor threads;
     private final Sessions sessions;
+    private final ProviderWatch watch;
     private final AtomicBoolean checking = new AtomicBoolean();
 
     /** When users were last checked, with or without success. */
@@ -71,6 +74,7 @@ public final class SingleSignOn {
         this.clock = context.loop().clock();
         this.threads = threads;
         this.sessions = sessions;
+        this.watch = new ProviderWatch(clock);
         context.metrics().declare(METERS);
         EventLoop.Timer unused = context.loop().every(PERIOD, this::checkDueUsers);
     }
@@ -83,6 +87,11 @@ public final class SingleSignOn {
     /** Why the last check of a user failed; empty if it did not. */
     public String problem() {
         return problem;
+    }
+
+    /** What the leader knows against the provider. */
+    public List<Problem> problems() {
+        return directory.isLeading() && provider().isPresent() ? watch.problems(!problem.isEmpty()) : List.of();
     }
 
     /** A value that nobody can guess. */
@@ -100,6 +109,9 @@ public final class SingleSignOn {
                 .thenCompose(directory::setProvider)
                 .thenApply(provider -> {
                     problem = "";
+                    if (!known) {
+                        watch.forget();
+                    }
                     context.events().log("sso-changed", "issuer", provider.issuer());
                     return provider;
                 });
@@ -173,13 +185,23 @@ public final class SingleSignOn {
     }
 
     private void checkDueUsers() {
-        if (directory.isLeading() && provider().isPresent() && checking.compareAndSet(false, true)) {
+        if (!directory.isLeading() || provider().isEmpty()) {
+            watch.forget();
+        } else if (checking.compareAndSet(false, true)) {
             var unused = ask(() -> {
                         provider().ifPresent(this::checkUsers);
+                        testProvider();
                         return true;
                     })
                     .whenComplete((done, failure) -> checking.set(false));
         }
+    }
+
+    private void testProvider() {
+        provider()
+                .ifPresent(provider -> watch.testIfDue(() -> {
+                    Provider unused = tested(provider);
+                }));
     }
 
     /** Users who cannot have a valid token are left alone. */
@@ -203,7 +225,11 @@ public final class SingleSignOn {
                     && !checked.containsKey(user.uid())) {
                 store(user.uid(), remote, check(provider, user.uid(), remote));
                 checked.put(user.uid(), clock.now());
+                testProvider(); // a round takes long if each user waits for a time-out
             }
+        }
+        if (checked.isEmpty()) {
+            problem = ""; // its user no longer needs checks
         }
     }
 
@@ -223,6 +249,7 @@ public final class SingleSignOn {
             if (problem.isEmpty()) {
                 LOG.warn("auth: {} cannot be checked: {}", uid, e.getMessage());
             }
+            watch.suspect();
             problem = uid + " cannot be checked: " + e.getMessage();
             context.metrics().count("auth.sso.checks", "outcome", "failed");
             return after;
@@ -251,7 +278,13 @@ public final class SingleSignOn {
 
     private <T> CompletableFuture<T> ask(Supplier<T> question) {
         try {
-            return CompletableFuture.supplyAsync(question, threads);
+            return CompletableFuture.supplyAsync(question, threads).whenComplete((answer, failure) -> {
+                if (failure != null
+                        && Failures.cause(failure) instanceof AuthError error
+                        && error.code() == AuthError.Code.ERR_PROVIDER) {
+                    watch.suspect();
+                }
+            });
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(new AuthError(
                     503, AuthError.Code.ERR_PROVIDER, "too many logins wait for the provider; try again in a moment"));

@@ -38,6 +38,7 @@ final class MockProvider implements AutoCloseable {
     volatile ECKey published = newKey();
     volatile Function<JWTClaimsSet, String> signer = claims -> signed(claims, published);
     volatile UnaryOperator<JWTClaimsSet.Builder> claims = UnaryOperator.identity();
+    volatile String secret = SECRET;
     volatile String subject = "1";
     volatile String name = "ann";
     volatile List<String> groups = List.of("ops");
@@ -101,7 +102,7 @@ final class MockProvider implements AutoCloseable {
     }
 
     private HttpResponse token(HttpRequest request) {
-        if (!request.headers().all("Authorization").contains(WebClient.basic("slipway:" + SECRET))) {
+        if (!request.headers().all("Authorization").contains(WebClient.basic("slipway:" + secret))) {
             return HttpResponse.json(401, "{\"error\":\"invalid_client\"}");
         }
         Query form = Query.parse(request.text());

@@ -296,4 +296,39 @@ class SingleSignOnTest {
         assertThat(ProviderConnection.isSafe(URI.create("http://127.0.0.1.example")))
                 .isFalse();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRefusedSecretIsCriticalUntilItIsReplaced(boolean hasUsers) {
+        if (hasUsers) {
+            token();
+        }
+        door.time.advance(Duration.ofMinutes(1));
+        assertThat(door.auth.health().problems()).isEmpty();
+        provider.secret = "regenerated";
+        door.time.advance(hasUsers ? RECHECK : Duration.ofHours(1));
+        assertThat(door.auth.health().healthy()).isTrue();
+        assertThat(door.auth.health().problems())
+                .singleElement()
+                .asString()
+                .contains("sso-failing:sso", "CRITICAL", "refuses the client", "--client-secret-file")
+                .doesNotContain("sso:ann");
+        assertThat(change("{'clientSecret':'regenerated'}").status()).isEqualTo(200);
+        assertThat(door.auth.health().problems()).isEmpty();
+    }
+
+    @Test
+    void aFailedLoginShowsAnOutageThatEndsByItself() {
+        door.time.advance(Duration.ofMinutes(1));
+        provider.failing = ".*";
+        start("one.localhost", "");
+        door.time.advance(Duration.ofSeconds(15));
+        assertThat(door.auth.health().problems()).hasSize(1);
+        provider.failing = "/token";
+        door.time.advance(Duration.ofSeconds(15));
+        assertThat(door.auth.health().problems()).hasSize(1);
+        provider.failing = "";
+        door.time.advance(Duration.ofSeconds(15));
+        assertThat(door.auth.health().problems()).isEmpty();
+    }
 }
