@@ -207,7 +207,12 @@ public final class NetworkProber {
                 ? response.headers().firstValue("Location")
                 : Optional.empty();
         if (location.isEmpty()) {
-            Prober.Answer answer = judge(visit.uri, status, visit.probe.ignoreInformational(), visit.renamed);
+            Prober.Answer answer = judge(
+                    visit.uri,
+                    status,
+                    visit.probe.ignoreInformational(),
+                    visit.renamed,
+                    visit.redirects == 0 ? body.reason() : "");
             String type = response.headers().firstValue("Content-Type").orElse("");
             return CompletableFuture.completedFuture(
                     new Try(answer.with(new CheckResults.Response(status, type, body.text())), false));
@@ -225,13 +230,16 @@ public final class NetworkProber {
         }
     }
 
-    private static Prober.Answer judge(URI uri, int status, boolean ignoreInformational, boolean renamed) {
+    private static Prober.Answer judge(
+            URI uri, int status, boolean ignoreInformational, boolean renamed, String reason) {
         String words = "GET " + uri + " answered " + status;
         boolean wanted = status >= 200 && status < 400;
         if ((status < 200 && ignoreInformational) || (renamed && status >= 400 && status < 500)) {
             return new Prober.Answer(Prober.Answer.Kind.NONE, words);
         }
-        return wanted ? Prober.Answer.success(words) : Prober.Answer.failure(words + Prober.Answer.EXPECTED_STATUS);
+        return wanted
+                ? Prober.Answer.success(words)
+                : Prober.Answer.failure(words + Prober.Answer.EXPECTED_STATUS + reason);
     }
 
     private static CompletableFuture<Try> tcp(String host, int port, Duration timeout) {

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
@@ -268,5 +269,27 @@ class NetworkProberTest {
         assertThat(Await.get(elsewhere.probe(new HealthCheck.Tcp(port), TIMEOUT))
                         .words())
                 .startsWith("connection to 127.0.0.2:");
+    }
+
+    @Test
+    void aFailureQuotesOnlyTheReasonThatAPackageGives() throws Exception {
+        HttpServer server = serve(HttpServer.create(anyPort(), 0), 200);
+        Map.of("/package", "{\"healthy\":false,\"reason\":\"no \\\"space\\\"\"}", "/other", "private")
+                .forEach((path, body) -> server.createContext(path, exchange -> {
+                    exchange.sendResponseHeaders(503, 0);
+                    exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+                    exchange.close();
+                }));
+        int port = server.getAddress().getPort();
+        try {
+            assertThat(ask(new HealthCheck.Http("http", null, port, "/package", false, false))
+                            .words())
+                    .endsWith("399: no \"space\"");
+            assertThat(ask(new HealthCheck.Http("http", null, port, "/other", false, false))
+                            .words())
+                    .endsWith("399");
+        } finally {
+            server.stop(0);
+        }
     }
 }

@@ -90,4 +90,13 @@ class ConnectorTest {
         assertThat(run("describe", "b").err())
                 .contains("Connector b not found; 'slipway service connect connector list'");
     }
+
+    @Test
+    void aResumedConnectorMayRecoverByItself() {
+        door.on("PUT " + ALL + "/a/resume", 202, "{}");
+        states(("PAUSED " + "RETRYING ".repeat(80) + "RUNNING").split(" "));
+        assertThat(run("resume", "a").exitCode()).isZero();
+        states("PAUSED", "RETRYING");
+        assertThat(run("resume", "a").err()).contains("wrong password", "It tries again by itself");
+    }
 }

@@ -2,6 +2,7 @@ package io.slipway.universe.postgresql;
 
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -194,9 +195,15 @@ final class Patroni {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
                         "no replica can take over; that needs node.count=3 and one that is in sync"));
-        call(
-                "switchover",
-                Json.object().with("leader", state.requirePrimary().name()).with("candidate", next));
+        Json request =
+                Json.object().with("leader", state.requirePrimary().name()).with("candidate", next);
+        Switchover.run(
+                () -> call("switchover", request),
+                () -> ClusterState.of(etcd.all())
+                        .flatMap(ClusterState::primary)
+                        .filter(primary -> primary.name().equals(next))
+                        .isPresent(),
+                Retry.every(Duration.ofSeconds(1)).within(Clock.system(), CALL_LIMIT));
         return next;
     }
 

@@ -105,12 +105,19 @@ public final class PostgresNode {
                 backups.round();
             }
         });
-        Supplier<Optional<String>> problem = () -> upkeep.isReady() && !role.lacksPrimary()
-                ? Optional.empty()
-                : duties.stream()
-                        .flatMap(duty -> duty.problem().stream())
-                        .findFirst()
-                        .or(() -> Optional.of(progress()));
+        FullDisk full = new FullDisk();
+        Duty disk = Duty.attempt(
+                "disk",
+                ROUND,
+                () -> full.check(
+                        folders.freeBytes(), role.serves(), Clock.system().nanoTime()));
+        Supplier<Optional<String>> problem = () -> disk.problem()
+                .or(() -> upkeep.isReady() && !role.lacksPrimary()
+                        ? Optional.empty()
+                        : duties.stream()
+                                .flatMap(duty -> duty.problem().stream())
+                                .findFirst()
+                                .or(() -> Optional.of(progress())));
         Map<String, NodeOperation> all = new HashMap<>(operations());
         all.putAll(upgrades());
         all.putAll(questions(problem, environment));

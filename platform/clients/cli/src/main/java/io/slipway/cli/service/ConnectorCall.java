@@ -76,7 +76,10 @@ abstract class ConnectorCall extends PartCall {
         String causes = String.join("\n  ", connector.causes());
         String remedy = causes.contains("no longer available on the server")
                 ? "Its source was restored or has dropped changes. For a new snapshot, run '" + command("reset ")
-                : "Correct that, then run '" + command("restart ");
+                : (connector.state().equals("RETRYING")
+                                ? "It tries again by itself. If the error stays, correct that and run '"
+                                : "Correct that, then run '")
+                        + command("restart ");
         return "the connector " + connector.name() + " has failed:\n  " + causes + "\n" + remedy + connector.name()
                 + "'.";
     }

@@ -28,8 +28,8 @@ final class ConnectorChanges {
         /** The same for a connector that has no tasks, or still shows its earlier failure. */
         private static final Duration DOUBTFUL = Duration.ofSeconds(20);
 
-        /** The same for one that retried before: its old task can log a last error, which counts for 30 s. */
-        private static final Duration STILL_RETRYING = Duration.ofSeconds(40);
+        /** The same for one that retries: it may recover by itself, and its last error counts for 30 s. */
+        private static final Duration STILL_RETRYING = Duration.ofSeconds(60);
 
         private final String wanted;
 
@@ -78,7 +78,7 @@ final class ConnectorChanges {
             boolean reached =
                     now.state().matches(wanted) && now.tasks().stream().allMatch(now.state()::equals);
             Duration needed = (now.hasFailed() ? failedBefore : now.tasks().isEmpty()) ? DOUBTFUL : SETTLED;
-            if (failedBefore && now.state().equals("RETRYING")) {
+            if (now.state().equals("RETRYING")) {
                 needed = STILL_RETRYING;
             }
             return new Poller.Status(

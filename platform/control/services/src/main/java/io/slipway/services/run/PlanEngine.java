@@ -307,12 +307,12 @@ public final class PlanEngine {
                 .removeIf(id -> active.stream().noneMatch(run -> run.id().equals(id)));
         active.forEach(run -> read(run, session(run)));
         warnings.tick(loop.clock().nanoTime());
-        health = UNIT.reporting(
-                Stream.concat(
+        // A failed plan is a problem of its service, and no fault of this master.
+        health = UNIT.well("active plans: " + active.size())
+                .withProblems(Stream.concat(
                                 warnings.problems(),
                                 active.stream().map(this::view).flatMap(view -> view.needsPerson().stream()))
-                        .toList(),
-                "active plans: " + active.size());
+                        .toList());
         findUpdates();
         lost.tick(loop.clock().now(), loop.clock().nanoTime());
     }

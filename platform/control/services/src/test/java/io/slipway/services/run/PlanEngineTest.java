@@ -411,8 +411,8 @@ class PlanEngineTest {
         assertThat(failed.run().steps().map(StepRun::state))
                 .containsExactly(StepRun.State.ERROR, StepRun.State.PENDING, StepRun.State.PENDING);
         time.advance(Duration.ofMinutes(5));
-        assertThat(engine.health().healthy()).isFalse();
-        assertThat(engine.health().output()).contains("plan 'work' of /db", "failed");
+        assertThat(engine.health().healthy()).isTrue();
+        assertThat(engine.health().problems().get(0).cause()).contains("plan 'work' of /db", "failed");
         assertThat(engine.health().problems()).singleElement().asString().contains("plan-failed:/db:work");
         assertThat(service.operations).hasSize(1);
         service.failing = false;
