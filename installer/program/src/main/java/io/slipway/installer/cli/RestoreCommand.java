@@ -45,7 +45,8 @@ final class RestoreCommand extends RecoveryCommand {
     private static final List<String> UNDONE = List.of(
             "Apps, pods, jobs, packages, secrets, teams, quotas and policies are as they were then.",
             "Removed users, revoked tokens and agents, and old passwords work again: revoke them again.",
-            "Users and API tokens that were added since are gone.");
+            "Users and API tokens that were added since are gone.",
+            "Backups lack the files of bundles: import each one again with 'slipway bundle import FILE'.");
 
     /** The installer's file with the name of the backup of the last restore. */
     private static final String BACKUP = "restore-backup";

@@ -157,7 +157,7 @@ public final class Alerts {
                 && !list.get().at().equals(observed)
                 && !core.outboxes().isEmpty()) {
             observed = list.get().at();
-            write(core.observe(list.get().problems(), now));
+            write(core.observe(list.get(), now));
         }
         published = new State(core.outboxes(), core.silences());
         paces.keySet().removeIf(name -> core.outbox(name).isEmpty());

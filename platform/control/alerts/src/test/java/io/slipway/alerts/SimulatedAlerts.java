@@ -38,6 +38,7 @@ final class SimulatedAlerts {
 
     final SimulatedTime time = new SimulatedTime();
     final Map<String, Problem> problems = new TreeMap<>();
+    final Map<String, Problem> causes = new TreeMap<>();
     final List<String> events = new ArrayList<>();
     final List<Message> attempts = new ArrayList<>();
     final Set<String> down = new HashSet<>();
@@ -81,7 +82,7 @@ final class SimulatedAlerts {
     }
 
     Optional<ProblemList> list() {
-        return Optional.of(new ProblemList(List.copyOf(problems.values()), List.of(), time.now()));
+        return Optional.of(new ProblemList(List.copyOf(problems.values()), List.of(), time.now(), causes));
     }
 
     private CompletableFuture<Sender.Result> send(Message message) {

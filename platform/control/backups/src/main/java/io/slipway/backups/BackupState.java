@@ -96,7 +96,14 @@ record BackupState(
                     last + ", and the schedule has no further time",
                     "slipway backup schedule --cron '0 * * * *'"));
         } else if (now.isAfter(due.get().plus(OVERDUE_MAX))) {
-            problems.add(Problem.critical("backup-old", SUBJECT, last + ", and one was due at " + due.get(), RUN)
+            problems.add(Problem.critical(
+                            "backup-old",
+                            SUBJECT,
+                            last + ", and one was due at " + due.get()
+                                    + results.failure()
+                                            .map(failure -> "; " + failure.message())
+                                            .orElse(""),
+                            RUN)
                     .withSince(due.get().plus(OVERDUE_MAX)));
         }
         if (lacksInstallerFiles()) {

@@ -35,6 +35,7 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.RestoreWait;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
@@ -203,6 +204,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     UnitHealth health() {
         if (!failure.isEmpty()) {
             return UNIT.unwell(failure);
+        }
+        if (leading && held != null) {
+            return RestoreWait.of(UNIT);
         }
         return leading ? UNIT.unless(masterProblem, "leads") : UNIT.well("is a follower");
     }

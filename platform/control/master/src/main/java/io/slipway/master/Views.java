@@ -71,7 +71,8 @@ final class Views {
                 state.quotas,
                 state.weights,
                 state.maintenance,
-                maintenance.answers());
+                maintenance.answers(),
+                state.registry.deactivations());
     }
 
     Fleet fleet(Moment moment) {

@@ -33,6 +33,7 @@ record AppProblems(
         Instant leadingSince,
         Instant now) {
     static final String SOURCE = "apps";
+    static final String FAILING = "app-failing";
 
     private static final Duration WAITING = Duration.ofSeconds(20);
     private static final Duration UNHEALTHY = Duration.ofSeconds(10);
@@ -41,6 +42,11 @@ record AppProblems(
 
     private static final Duration STARTING = Duration.ofMinutes(10);
     private static final Duration STABLE = Duration.ofSeconds(10);
+    private static final Duration UPDATING = Duration.ofSeconds(40);
+    private static final Duration OUTAGE = Duration.ofSeconds(4);
+
+    /** For so long an app may lack instances because of a drain, or because it has agreed to be interrupted. */
+    private static final Duration EXCUSED = Duration.ofMinutes(15);
 
     static AppProblems of(SchedulerSnapshot snapshot, Predicate<Problem> open, Instant leadingSince, Instant now) {
         return new AppProblems(
@@ -87,24 +93,69 @@ record AppProblems(
                                 .withPath(volume.app().toString())));
     }
 
-    Optional<Finding> find(AppState app) {
-        return app.expected() <= 0
-                ? Optional.empty()
-                : crashing(app)
-                        .or(() -> waiting(app))
-                        .or(() -> broken(app))
-                        .or(() -> notReady(app))
-                        .or(() -> recovering(app));
+    Optional<Finding> find(AppState app, Circumstances around) {
+        if (app.expected() <= 0) {
+            return Optional.empty();
+        }
+        boolean down = app.count(InstanceState.READY) == 0;
+        boolean firstStart = down && changing.contains(app.spec().id()) && !around.updating();
+        String outage = firstStart ? "" : around.outage();
+        Optional<Finding> crashing = crashing(app);
+        if (crashing.isPresent()) {
+            return crashing.map(found -> withOutage(found, outage));
+        }
+        Optional<Finding> broken = broken(app);
+        boolean excusable = broken.isEmpty() && (down || outage.isEmpty());
+        return waiting(app)
+                .or(() -> broken)
+                .or(() -> notReady(app, around))
+                .map(found -> withOutage(found, outage))
+                .or(() -> outage.isEmpty()
+                        ? recovering(app)
+                        : Optional.of(after(OUTAGE, problem(app, outage, "show").criticalIf(true))))
+                .map(found -> excusable ? excused(found, app, around) : found)
+                .map(found -> down && around.reached() && app.count(InstanceState.UNREACHABLE) > 0
+                        ? warning(found, "edge still reaches it")
+                        : found)
+                .map(found -> found.on(around.nodes()));
+    }
+
+    private static Finding withOutage(Finding found, String outage) {
+        Problem problem = found.problem();
+        return outage.isEmpty()
+                ? found
+                : found.with(problem.withCause(problem.cause() + "; " + outage).criticalIf(true))
+                        .after(found.delay().isZero() ? Duration.ZERO : OUTAGE);
+    }
+
+    /** Planned work and lending give a warning: soon if users notice it, otherwise much later. */
+    private static Finding excused(Finding found, AppState app, Circumstances around) {
+        if (app.spec().scheduling().revocable()) {
+            return warning(found, "it runs on lent resources")
+                    .after(around.outage().isEmpty() ? EXCUSED : found.delay());
+        }
+        return around.drainedNode().isEmpty()
+                ? found
+                : warning(found, "this follows from the drain of " + around.drainedNode())
+                        .after(app.count(InstanceState.READY) > 0 ? EXCUSED : found.delay());
+    }
+
+    private static Finding warning(Finding found, String remark) {
+        Problem problem = found.problem();
+        return found.with(problem.withCause(problem.cause() + "; " + remark).criticalIf(false));
     }
 
     private Optional<Finding> crashing(AppState app) {
         boolean delayed = app.count(InstanceState.WAITING) > 0
                 && backingOff.test(app.spec().id());
         return CrashLoop.of(app.failures(), app.wanted(), delayed, now).map(loop -> {
-            boolean serves = app.in(InstanceState.READY).stream().anyMatch(one -> loop.spares(one.since(), now));
+            boolean serves = app.in(InstanceState.READY).stream().anyMatch(one -> loop.spares(one, now));
             return after(
-                    Duration.ZERO,
-                    problem(app, loop.describe(), "log").criticalIf(!serves).withSince(loop.since()));
+                            Duration.ZERO,
+                            problem(app, loop.describe(), "log")
+                                    .criticalIf(!serves)
+                                    .withSince(loop.since()))
+                    .on(loop.onlyNode().stream().toList());
         });
     }
 
@@ -121,12 +172,19 @@ record AppProblems(
     /** An unreachable instance that was replaced is only a problem of its node. */
     private static Optional<Finding> broken(AppState app) {
         return Stream.concat(
-                        app.in(InstanceState.UNHEALTHY).stream().map(AppProblems::failedCheck),
+                        app.in(InstanceState.UNHEALTHY).stream()
+                                .map(one -> after(UNHEALTHY, problem(app, failedCheck(one), "show"))),
                         app.in(InstanceState.UNREACHABLE).stream()
-                                .filter(one -> app.count(InstanceState.READY) < app.expected())
-                                .map(one -> "node " + one.placed().hostname() + " is unreachable"))
-                .findFirst()
-                .map(why -> after(UNHEALTHY, problem(app, why, "show")));
+                                .filter(one -> app.lacksInstances())
+                                .map(one -> unreachable(app, one)))
+                .findFirst();
+    }
+
+    /** The silence of a node has been waited for already; see {@link AppState#without}. */
+    private static Finding unreachable(AppState app, Instance instance) {
+        return after(
+                instance.condition().isUnreachable() ? UNHEALTHY : Duration.ZERO,
+                problem(app, "node " + instance.placed().hostname() + " is unreachable", "show"));
     }
 
     private static String failedCheck(Instance instance) {
@@ -135,7 +193,7 @@ record AppProblems(
                 + (health == null || health.lastFailureCause() == null ? "" : ": " + health.lastFailureCause());
     }
 
-    private Optional<Finding> notReady(AppState app) {
+    private Optional<Finding> notReady(AppState app, Circumstances around) {
         if (app.since(InstanceState.STARTING, now.minus(STARTING)).isPresent()) {
             return Optional.of(after(
                     NOT_READY,
@@ -143,6 +201,12 @@ record AppProblems(
                             app,
                             "an instance is not ready " + STARTING.toMinutes() + " minutes after its start",
                             "show")));
+        }
+        if (app.count(InstanceState.READY) == 0 && around.updating() && !around.reached()) {
+            return Optional.of(after(
+                    UPDATING,
+                    problem(app, "it is down during a deployment" + lastFailure(app), "show")
+                            .criticalIf(false)));
         }
         return app.count(InstanceState.READY) == 0
                         && !changing.contains(app.spec().id())
@@ -177,10 +241,7 @@ record AppProblems(
         int ready = app.count(InstanceState.READY);
         String command = app.spec() instanceof PodDefinition ? "pod " + podVerb : "app status";
         return Problem.warning(
-                        "app-failing",
-                        id,
-                        ready + " of " + app.wanted() + " ready; " + why,
-                        "slipway " + command + " " + id)
+                        FAILING, id, ready + " of " + app.wanted() + " ready; " + why, "slipway " + command + " " + id)
                 .criticalIf(ready == 0)
                 .withPath(id);
     }

@@ -1,6 +1,7 @@
 package io.slipway.problems;
 
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.overview.rows.ServiceRows;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
@@ -13,6 +14,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An app or pod with its instances by state.
@@ -41,6 +44,30 @@ record AppState(RunSpec spec, int wanted, Map<InstanceState, List<Instance>> ins
                 wanted,
                 byState,
                 failures.stream().filter(one -> one.countsAgainst(spec)).toList());
+    }
+
+    /** Counts the instances on these agents as unreachable, which the scheduler only does after a minute or more. */
+    AppState without(Set<AgentId> down) {
+        if (down.isEmpty()) {
+            return this;
+        }
+        Map<InstanceState, List<Instance>> byState = new EnumMap<>(InstanceState.class);
+        instances.forEach((state, some) -> some.forEach(one -> {
+            boolean lost = one.isActive()
+                    && !one.isPaused()
+                    && down.contains(one.placed().agentId());
+            byState.computeIfAbsent(lost ? InstanceState.UNREACHABLE : state, any -> new ArrayList<>())
+                    .add(one);
+        }));
+        return new AppState(spec, wanted, byState, failures);
+    }
+
+    Stream<Instance> placed() {
+        return instances.values().stream().flatMap(List::stream).filter(one -> one.run() != null);
+    }
+
+    boolean lacksInstances() {
+        return count(InstanceState.READY) < expected();
     }
 
     List<Instance> in(InstanceState state) {

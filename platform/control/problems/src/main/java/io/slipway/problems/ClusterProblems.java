@@ -13,6 +13,7 @@ import io.slipway.runtime.health.ProblemList;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,8 @@ public final class ClusterProblems {
         return new ProblemList(
                 Inspector.sorted(stored.all()),
                 List.of("everything, because no leader answers"),
-                loop.clock().now());
+                loop.clock().now(),
+                Map.of());
     }
 
     private void repeat(Inspector mine, Duration pause) {

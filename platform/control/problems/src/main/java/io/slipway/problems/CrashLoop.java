@@ -1,6 +1,7 @@
 package io.slipway.problems;
 
 import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,9 +48,19 @@ record CrashLoop(List<Failure> failures, Duration quiet) {
         return failures.get(failures.size() - 1).timestamp();
     }
 
-    /** Whether a task that has run since then is not part of the loop. */
-    boolean spares(Instant started, Instant now) {
-        return started.isBefore(since()) || started.isBefore(now.minus(quiet));
+    /** The node of all failures; empty if they were on several. */
+    Optional<String> onlyNode() {
+        return Optional.of(failures.get(0).host())
+                .filter(host -> failures.stream().allMatch(one -> one.host().equals(host)));
+    }
+
+    /** Whether a running instance is not part of the loop. */
+    boolean spares(Instance running, Instant now) {
+        return running.since().isBefore(since())
+                || running.since().isBefore(now.minus(quiet))
+                || onlyNode()
+                        .filter(host -> !host.equals(running.placed().hostname()))
+                        .isPresent();
     }
 
     String describe() {

@@ -28,6 +28,9 @@ final class Inspector {
     private final ProblemSources sources;
     private final ProblemTracker tracker;
     private final PinProblems pins = new PinProblems(Pin.all());
+    private final PlannedWork planned = new PlannedWork();
+    private final AppWatch watch = new AppWatch(planned);
+    private final Causes causes = new Causes();
     private final ClockProblems clocks;
     private final Instant started;
     private final Poll<JobsState> jobs;
@@ -56,7 +59,7 @@ final class Inspector {
                 .thenApplyAsync(
                         health -> {
                             clocks.compare(health, asked);
-                            return new Inspection.Nodes(health, view.agents(), tasks);
+                            return new Inspection.Nodes(health, view.agents(), view.deactivations(), tasks);
                         },
                         context.loop());
     }
@@ -79,8 +82,11 @@ final class Inspector {
         Instant now = context.clock().now();
         List<Finding> found = new ArrayList<>();
         Set<String> unchecked = new TreeSet<>();
+        long nanos = context.clock().nanoTime();
+        Inspection.Nodes allNodes =
+                known(nodes.latest(), NodeProblems.SOURCE, unchecked).orElse(Inspection.Nodes.NONE);
         List<AppState> apps = known(sources.scheduler().get(), AppProblems.SOURCE, unchecked)
-                .map(snapshot -> checkApps(snapshot, now, found))
+                .map(snapshot -> checkApps(snapshot, allNodes, now, nanos, found))
                 .orElse(List.of());
 
         Collection<JobEntry> allJobs = known(jobs.latest(), JobProblems.SOURCE, unchecked)
@@ -89,9 +95,10 @@ final class Inspector {
                 .values();
         allJobs.stream().flatMap(new JobProblems(sources.jobWaits(), now)::find).forEach(found::add);
 
-        Inspection.Nodes allNodes =
-                known(nodes.latest(), NodeProblems.SOURCE, unchecked).orElse(Inspection.Nodes.NONE);
-        clocks.explain(allNodes.health().stream().flatMap(new NodeProblems(tracker::isOpen)::find), tracker::isOpen)
+        clocks.explain(
+                        allNodes.health().stream()
+                                .flatMap(new NodeProblems(tracker::isOpen, allNodes.deactivations())::find),
+                        tracker::isOpen)
                 .forEach(found::add);
         allNodes.agents().forEach(agent -> NodeProblems.drain(agent).ifPresent(found::add));
         allNodes.health().stream()
@@ -99,24 +106,29 @@ final class Inspector {
                 .map(NodeProblems::source)
                 .forEach(unchecked::add);
 
-        ProblemTracker.Changes changes = tracker.update(
-                found,
-                source -> isAmong(source, unchecked),
-                now,
-                context.clock().nanoTime());
+        List<Finding> unplanned = planned.withoutRestore(found, tracker::isOpen, nanos);
+        ProblemTracker.Changes changes = tracker.update(unplanned, source -> isAmong(source, unchecked), now, nanos);
+        List<Problem> listed = sorted(open());
         return new Inspection(
-                new ProblemList(sorted(open()), List.copyOf(unchecked), now), changes, apps, allJobs, allNodes);
+                new ProblemList(listed, List.copyOf(unchecked), now, causes.update(unplanned, listed, nanos)),
+                changes,
+                apps,
+                allJobs,
+                allNodes);
     }
 
-    private List<AppState> checkApps(SchedulerSnapshot snapshot, Instant now, List<Finding> found) {
-        List<AppState> apps = AppState.all(snapshot);
-        AppProblems check = AppProblems.of(snapshot, tracker::isOpen, started, now);
-        apps.forEach(app -> check.find(app).ifPresent(found::add));
+    private List<AppState> checkApps(
+            SchedulerSnapshot snapshot, Inspection.Nodes allNodes, Instant now, long nanos, List<Finding> found) {
+        AppWatch.Round round = AppWatch.Round.of(snapshot, sources.balancers().get(), allNodes);
+        List<AppState> apps = round.apps();
+        List<Finding> failing = watch.find(round, AppProblems.of(snapshot, tracker::isOpen, started, now), nanos);
+        found.addAll(failing);
+        RegistryProblems.find(failing).forEach(found::add);
         apps.forEach(app -> pins.find(app.spec(), now).ifPresent(found::add));
         AppProblems.orphans(snapshot).forEach(found::add);
         AppProblems.lostVolumes(snapshot).forEach(found::add);
         snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
-        sources.balancers().get().stream().flatMap(RouteProblems::find).forEach(found::add);
+        round.balancers().stream().flatMap(RouteProblems::find).forEach(found::add);
         return apps;
     }
 

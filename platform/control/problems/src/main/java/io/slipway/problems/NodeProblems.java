@@ -1,7 +1,9 @@
 package io.slipway.problems;
 
 import io.slipway.master.health.NodeHealth;
+import io.slipway.master.journal.Deactivation;
 import io.slipway.master.view.AgentView;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskOwner;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.Space;
@@ -18,16 +20,23 @@ import java.util.stream.Stream;
  * Finds the problems in the health of a node: those that its units report, unhealthy units, full disks and volumes.
  *
  * @param open whether a problem is listed already; a listed disk or volume needs a fifth more room to end it
+ * @param deactivations of all agents that have one
  */
-record NodeProblems(Predicate<Problem> open) {
+record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactivations) {
     /** What the leader knows without an answer of the node, and what any leader would report. */
     static final String SOURCE = "nodes";
 
-    private static final String UNHEALTHY = "unit-unhealthy";
+    static final String UNHEALTHY = "unit-unhealthy";
+
+    /** A node that has not answered for so long is down. */
+    static final Duration SILENCE = Duration.ofSeconds(20);
+
     /** These pass by themselves during a restart or a failover. */
     private static final Map<String, Duration> DELAYS = Map.of(
             NodeHealth.DOWN,
-            Duration.ofSeconds(20),
+            SILENCE,
+            "sso-failing",
+            Duration.ofSeconds(30),
             UNHEALTHY,
             Duration.ofSeconds(10),
             "vip-refused",
@@ -56,10 +65,16 @@ record NodeProblems(Predicate<Problem> open) {
                     boolean own =
                             node.answered() && (!isMaster(node) || problem.id().contains(Problem.THIS_NODE));
                     return new Finding(
-                            problem.onNode(node.ip()),
+                            (isSwitchedOff(node) ? problem.criticalIf(false) : problem).onNode(node.ip()),
                             own ? source(node) : SOURCE,
                             DELAYS.getOrDefault(problem.kind(), Duration.ZERO));
                 });
+    }
+
+    /** A drained agent has no tasks, and is expected to be silent. */
+    private boolean isSwitchedOff(NodeHealth node) {
+        Deactivation state = node.mesosId().isEmpty() ? null : deactivations.get(new AgentId(node.mesosId()));
+        return !node.answered() && state != null && state.drained();
     }
 
     /** A drain that has long been waiting for something. */

@@ -14,10 +14,14 @@ import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
+import io.slipway.runtime.health.Incident;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,12 +68,19 @@ public final class ProblemsApi implements HttpHandler {
         }
         Sight sight = Sight.of(request);
         Optional<String> subject = request.query().first("subject");
-        List<Problem> seen = list.problems().stream()
+        List<Problem> visible = list.problems().stream()
                 .filter(problem -> problem.path().isEmpty() || sight.sees(problem.path()))
+                .toList();
+        Map<String, List<Problem>> effects = new HashMap<>();
+        visible.forEach(effect -> list.causesOf(effect)
+                .forEach(cause -> effects.computeIfAbsent(cause.id(), any -> new ArrayList<>())
+                        .add(effect)));
+        List<Problem> seen = visible.stream()
                 .filter(problem -> subject.map(problem.subject()::equals).orElse(true))
                 .toList();
         List<Problem> shown = seen.stream()
                 .limit(limit.map(Integer::parseInt).orElse(seen.size()))
+                .map(problem -> new Incident(problem, effects.getOrDefault(problem.id(), List.of())).summary())
                 .toList();
         return HttpResponse.json(200, Page.CODEC.bytes(new Page(shown, seen.size(), list.unchecked(), list.at())));
     }

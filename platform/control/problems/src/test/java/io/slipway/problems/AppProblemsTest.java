@@ -2,10 +2,13 @@ package io.slipway.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VersionInfo;
+import io.slipway.master.health.NodeHealth;
+import io.slipway.master.journal.Deactivation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
@@ -24,7 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,13 @@ class AppProblemsTest {
     private Instant now = START;
     private Instant leadingSince = START;
     private int wanted = 1;
+    private final AppWatch watch = new AppWatch(new PlannedWork());
+    private Set<PathId> updating = Set.of();
+    private List<Proxies.About> balancers = List.of();
+    private boolean answers = true;
+    private Map<AgentId, Deactivation> drains = Map.of();
+    private List<Finding> found = List.of();
+    private String failingHost = "host";
 
     private Instance instance(Condition condition, @Nullable Boolean healthy) {
         Run run = condition == Condition.SCHEDULED
@@ -95,7 +105,7 @@ class AppProblemsTest {
                         "exit\n3",
                         3,
                         null,
-                        "host",
+                        failingHost,
                         configured,
                         now));
     }
@@ -104,14 +114,22 @@ class AppProblemsTest {
         RunSpec spec = AppDefinition.of(ID).cmd("true").build().withVersion(configured, VersionInfo.at(configured));
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            Optional<Finding> found = new AppProblems(
-                            changing, id -> true, id -> "no room", tracker::isOpen, leadingSince, now)
-                    .find(AppState.of(spec, wanted, List.of(instances), failures));
-            ProblemTracker.Changes changes = tracker.update(
-                    found.stream().toList(),
-                    source -> false,
-                    now,
+            Inspection.Nodes nodes = new Inspection.Nodes(
+                    List.of(new NodeHealth(false, "agent", "host", "host", "a", List.of(), answers)),
+                    List.of(),
+                    drains,
+                    0);
+            found = watch.find(
+                    new AppWatch.Round(
+                            List.of(AppState.of(spec, wanted, List.of(instances), failures)),
+                            updating,
+                            List.of(),
+                            balancers,
+                            nodes),
+                    new AppProblems(changing, id -> true, id -> "no room", tracker::isOpen, leadingSince, now),
                     Duration.between(START, now).toNanos());
+            ProblemTracker.Changes changes = tracker.update(
+                    found, source -> false, now, Duration.between(START, now).toNanos());
             started.addAll(changes.started());
             ended.addAll(changes.ended());
         }
@@ -237,5 +255,84 @@ class AppProblemsTest {
         assertThat(started).isEmpty();
         pass(2, waiting);
         assertThat(started).hasSize(1);
+    }
+
+    private void edgesSay(String... failure) {
+        balancers = Stream.of(failure)
+                .map(one ->
+                        new Proxies.About("", List.of(), List.of(), List.of(new Proxies.Backends(ID.toString(), one))))
+                .toList();
+    }
+
+    @Test
+    void aDeadRouteIsCriticalAlthoughTheSchedulerSeesNoFault() {
+        Instance running = instance(Condition.RUNNING);
+        pass(60, running);
+        edgesSay("", "no backend");
+        pass(9, running);
+        assertThat(started).isEmpty();
+        pass(6, running);
+        assertThat(listed())
+                .matches(Problem::isCritical)
+                .extracting(Problem::path, Problem::cause)
+                .containsExactly("/shop/cart", "1 of 1 ready; no backend");
+        edgesSay("", "");
+        pass(5, running);
+        assertThat(ended).hasSize(1);
+    }
+
+    @Test
+    void aStoppedAppAFirstStartAndAShortRestartAreNoOutage() {
+        edgesSay("no backend");
+        wanted = 0;
+        pass(100);
+        wanted = 1;
+        changing = Set.of(ID);
+        pass(300, instance(Condition.STAGING));
+        pass(20, instance(Condition.RUNNING));
+        updating = changing;
+        pass(35, instance(Condition.STAGING));
+        assertThat(started).isEmpty();
+        pass(10, instance(Condition.STAGING));
+        assertThat(started).singleElement().matches(Problem::isCritical);
+    }
+
+    @Test
+    void aSilentNodeIsOnlyAWarningWhileEdgeReachesItsTask() {
+        Instance running = instance(Condition.RUNNING);
+        answers = false;
+        edgesSay("");
+        pass(75, running);
+        pass(75, instance(Condition.UNREACHABLE));
+        assertThat(listed().cause()).isEqualTo("0 of 1 ready; node host is unreachable; edge still reaches it");
+        assertThat(listed().isCritical()).isFalse();
+        assertThat(found.get(0).nodes()).containsExactly("host");
+        edgesSay("no backend");
+        pass(1, instance(Condition.UNREACHABLE));
+        assertThat(listed().isCritical()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 400", "false, 7500"})
+    void aDrainExcusesAnOutageForALimitedTime(boolean activated, int seconds) {
+        pass(60, instance(Condition.RUNNING));
+        drains = Map.of(new AgentId("a"), new Deactivation(new Deactivation.Drain(now, null, false, null, 1), true));
+        edgesSay("no backend");
+        pass(600, instance(Condition.SCHEDULED));
+        drains = activated ? Map.of() : drains;
+        pass(120, instance(Condition.STAGING));
+        assertThat(listed().isCritical()).isFalse();
+        pass(seconds, instance(Condition.SCHEDULED));
+        assertThat(listed().isCritical()).isTrue();
+    }
+
+    @Test
+    void failuresOnOneNodeAreAWarningWhileAnotherServes() {
+        wanted = 4;
+        failingHost = "broken";
+        Stream.of(all(Condition.RUNNING)).forEach(one -> crash(TaskState.TASK_FAILED));
+        pass(2, instance(Condition.RUNNING), instance(Condition.SCHEDULED));
+        assertThat(listed().isCritical()).isFalse();
+        assertThat(found.get(0).nodes()).containsExactly("broken");
     }
 }

@@ -20,6 +20,7 @@ import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.RestoreWait;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
@@ -51,6 +52,17 @@ class ClusterProblemsTest {
     private JobsState jobs = JobsState.EMPTY.apply(new JobsRecord.JobPut(
             JobJson.job(Json.parse("{\"run\":{\"cmd\":\"true\",\"cpus\":1,\"mem\":32,\"disk\":0}}"), JOB)
                     .job()));
+    private final Sight bank = new Sight() {
+        @Override
+        public boolean sees(String path) {
+            return path.startsWith("/bank");
+        }
+
+        @Override
+        public boolean seesTask(String id) {
+            return false;
+        }
+    };
     private MemoryLog log;
     private ClusterProblems problems;
     private HttpHandler api;
@@ -75,7 +87,8 @@ class ClusterProblemsTest {
                 Map.of(),
                 Map.of(),
                 Maintenance.NONE,
-                List.of());
+                List.of(),
+                Map.of());
         api = problems.watch(
                         new ProblemSources(
                                 Optional::empty,
@@ -260,17 +273,6 @@ class ClusterProblemsTest {
 
     @Test
     void callersSeeTheClusterAndTheirOwnWorkloads() {
-        Sight bank = new Sight() {
-            @Override
-            public boolean sees(String path) {
-                return path.startsWith("/bank");
-            }
-
-            @Override
-            public boolean seesTask(String id) {
-                return false;
-            }
-        };
         run("1", Run.Outcome.FAILED, "exit 1");
         followerWithFree(0);
 
@@ -310,5 +312,33 @@ class ClusterProblemsTest {
                         .filter(Problem::isCritical)
                         .map(Problem::kind))
                 .containsExactly("edge-failing");
+    }
+
+    @Test
+    void aRestoreIsOneProblemAndOnlyIfItsAgentsStayAway() {
+        node(
+                "master",
+                true,
+                RestoreWait.of(UNIT),
+                RestoreWait.of(new UnitHealth.Unit("other", "", "")),
+                UNIT.reporting(List.of(Problem.critical(NodeHealth.DOWN, "agent", "not back", "")), ""));
+        assertThat(after(290)).isEmpty();
+        assertThat(after(20)).extracting(Problem::id).containsExactly("restore-waiting:cluster");
+    }
+
+    @Test
+    void aCauseNamesOnlyTheEffectsThatTheCallerMaySee() {
+        node(
+                "master",
+                true,
+                UNIT.reporting(
+                        List.of(
+                                Problem.warning("backup-failed", "backups", "403", ""),
+                                Problem.warning("volume-backup-failed", "/shop/data", "403", "")
+                                        .withPath("/shop/db")),
+                        ""));
+        assertThat(after(10)).hasSize(2);
+        assertThat(get("", Sight.ALL)).contains("403; effects: volume-backup-failed:/shop/data");
+        assertThat(get("", bank)).contains("backup-failed").doesNotContain("shop");
     }
 }

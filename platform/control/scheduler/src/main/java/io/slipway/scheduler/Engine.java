@@ -12,6 +12,7 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.RestoreWait;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
@@ -166,7 +167,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
                     + Duration.ofNanos(stuckNanos).toSeconds() + " s; 'slipway diagnose' takes a thread dump");
         }
         if (held) {
-            return UNIT.unwell("was restored from a backup, and waits for the agents to report their tasks");
+            return RestoreWait.of(UNIT);
         }
         return UNIT.unless(present.session().problem(), "leads, and is subscribed at the master");
     }

@@ -12,7 +12,7 @@ import java.time.Instant;
 public record Alert(long number, News news, Problem problem, Instant at) {
     /** What it says. */
     public enum News {
-        /** The problem has begun, or has another severity. */
+        /** The problem has begun, or has another severity or a further critical effect. */
         FIRING,
         /** It still lasts. */
         REMINDER,

@@ -5,6 +5,7 @@ import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.ProblemList;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,12 +108,15 @@ public final class AlertsCore implements Core<AlertRecord> {
     }
 
     /** Queues what receivers do not know yet. A problem that is not in the list has ended. */
-    public List<AlertRecord> observe(List<Problem> problems, Instant now) {
+    public List<AlertRecord> observe(ProblemList list, Instant now) {
+        List<Problem> problems = list.problems();
         Map<String, Instant> starts = new HashMap<>();
         problems.forEach(problem -> starts.put(problem.id(), problem.since()));
-        List<Problem> audible = problems.stream()
-                .filter(problem -> silences.values().stream().noneMatch(silence -> silence.covers(problem)))
-                .toList();
+        List<Problem> audible = problems.stream().filter(this::isAudible).toList();
+        Map<String, List<Problem>> causes = new HashMap<>();
+        audible.forEach(problem -> causes.put(
+                problem.id(),
+                list.causesOf(problem).stream().filter(this::isAudible).toList()));
         List<Route> routes = outboxes.values().stream()
                 .map(outbox -> outbox.receiver().route())
                 .toList();
@@ -121,7 +125,7 @@ public final class AlertsCore implements Core<AlertRecord> {
         for (Outbox outbox : outboxes.values()) {
             Difference difference = new Difference(outbox, number, now);
             difference.addEnds(starts);
-            audible.forEach(problem -> difference.add(problem, routes));
+            difference.add(audible, causes, routes);
             List<Alert> alerts = difference.alerts();
             if (!alerts.isEmpty()) {
                 records.add(new AlertRecord.Queued(outbox.receiver().name(), alerts));
@@ -129,6 +133,10 @@ public final class AlertsCore implements Core<AlertRecord> {
             }
         }
         return records;
+    }
+
+    private boolean isAudible(Problem problem) {
+        return silences.values().stream().noneMatch(silence -> silence.covers(problem));
     }
 
     /** A request to this receiver has succeeded; {@code upTo} is 0 if it had none of the waiting alerts. */

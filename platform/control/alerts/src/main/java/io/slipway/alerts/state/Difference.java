@@ -1,12 +1,16 @@
 package io.slipway.alerts.state;
 
+import io.slipway.runtime.health.Incident;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.skew.StoredTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Collects the alerts that bring one receiver up to date, as far as its outbox has room. */
 final class Difference {
@@ -37,10 +41,45 @@ final class Difference {
                 .forEach(told -> queue(Alert.News.RESOLVED, told));
     }
 
-    /** @param routes of all receivers */
-    void add(Problem problem, List<Route> routes) {
+    /**
+     * An effect is named in the alert of its cause, if the receiver gets that and it is at least as urgent. Otherwise,
+     * and if the receiver knows of it already, the effect has an alert of its own.
+     *
+     * @param causes of each problem by its id, the direct one first
+     * @param routes of all receivers
+     */
+    void add(List<Problem> problems, Map<String, List<Problem>> causes, List<Route> routes) {
         Receiver receiver = outbox.receiver();
-        boolean routed = receiver.canBeTold(problem) && receiver.route().takes(problem, routes);
+        Predicate<Problem> routed =
+                problem -> receiver.canBeTold(problem) && receiver.route().takes(problem, routes);
+        Map<String, List<Problem>> effects = new HashMap<>();
+        List<Problem> own = new ArrayList<>();
+        for (Problem problem : problems) {
+            Optional<Problem> cause = causes.getOrDefault(problem.id(), List.of()).stream()
+                    .filter(one -> standsFor(one, problem))
+                    .filter(routed)
+                    .reduce((nearer, further) -> further);
+            if (cause.isPresent() && routed.test(problem) && !outbox.open().containsKey(problem.id())) {
+                effects.computeIfAbsent(cause.get().id(), any -> new ArrayList<>())
+                        .add(problem);
+            } else {
+                own.add(problem);
+            }
+        }
+        own.forEach(problem ->
+                add(new Incident(problem, effects.getOrDefault(problem.id(), List.of())), routed.test(problem)));
+    }
+
+    /** An Alertmanager routes by the label of the team, so an outage of another team needs its own alert there. */
+    private boolean standsFor(Problem cause, Problem effect) {
+        boolean samePeople = outbox.receiver().type() != Receiver.Type.ALERTMANAGER
+                || Route.team(cause.path()).equals(Route.team(effect.path()));
+        return !effect.isCritical() || (cause.isCritical() && samePeople);
+    }
+
+    private void add(Incident incident, boolean routed) {
+        Receiver receiver = outbox.receiver();
+        Problem problem = incident.summary();
         Alert last = outbox.open().get(problem.id());
         if (last == null || !last.problem().since().equals(problem.since())) {
             if (routed) {
@@ -54,6 +93,8 @@ final class Difference {
             if (routed || !byLabels) {
                 queue(Alert.News.FIRING, problem);
             }
+        } else if (routed && incident.isWorseThan(last.problem())) {
+            queue(Alert.News.FIRING, problem);
         } else if (routed && isReminderDue(last)) {
             queue(Alert.News.REMINDER, problem);
         }

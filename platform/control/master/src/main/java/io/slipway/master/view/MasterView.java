@@ -1,6 +1,7 @@
 package io.slipway.master.view;
 
 import io.slipway.allocator.Quota;
+import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.tasks.Task;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * @param weights the weights of roles; the default is 1
  * @param maintenance what operators have planned
  * @param inverseAnswers what frameworks have said about it
+ * @param deactivations of all agents that have one, also of those that are away
  */
 public record MasterView(
         String masterId,
@@ -46,7 +48,8 @@ public record MasterView(
         Map<String, Quota> quotas,
         Map<String, Double> weights,
         Maintenance maintenance,
-        List<InverseAnswer> inverseAnswers) {
+        List<InverseAnswer> inverseAnswers,
+        Map<AgentId, Deactivation> deactivations) {
     /** Copies the collections. */
     public MasterView {
         agents = List.copyOf(agents);
@@ -58,6 +61,7 @@ public record MasterView(
         quotas = Map.copyOf(quotas);
         weights = Map.copyOf(weights);
         inverseAnswers = List.copyOf(inverseAnswers);
+        deactivations = Map.copyOf(deactivations);
     }
 
     /** What the agents have reported, for masters that were restored from a backup. */

@@ -267,7 +267,8 @@ class HealthApiTest {
                             Map.of(),
                             Map.of(),
                             Maintenance.NONE,
-                            List.of()))
+                            List.of(),
+                            Map.of()))
                     : CompletableFuture.failedFuture(new NotLeadingException("this master does not lead"));
         }
 

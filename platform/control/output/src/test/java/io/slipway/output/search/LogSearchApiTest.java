@@ -75,7 +75,8 @@ class LogSearchApiTest {
                 Map.of(),
                 Map.of(),
                 Maintenance.NONE,
-                List.of());
+                List.of(),
+                Map.of());
         LogSearchApi api = new LogSearchApi(
                 () -> {
                     snapshots++;

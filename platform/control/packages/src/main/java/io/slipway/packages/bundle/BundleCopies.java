@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -54,6 +55,9 @@ public final class BundleCopies {
     private volatile Map<String, String> own = Map.of();
     /** The files that this master lacked at its last run as the leader, with their greatest possible size. */
     private volatile Map<String, Long> wanted = Map.of();
+
+    /** The bundles of which this master has nothing, as after a restore. */
+    private final Set<String> absent = ConcurrentHashMap.newKeySet();
 
     private int runs;
     private boolean led;
@@ -98,9 +102,16 @@ public final class BundleCopies {
             }
         });
         own = states;
+        absent.retainAll(ids);
         for (String id : ids) {
             if (everything || elected || !COMPLETE.equals(before.get(id))) {
-                states.put(id, update(id, leads, leader, states));
+                String state = update(id, leads, leader, states);
+                if (store.find(id).isEmpty()) {
+                    absent.add(id);
+                } else {
+                    absent.remove(id);
+                }
+                states.put(id, state);
             }
         }
         wanted = leads ? lacking(states) : Map.of();
@@ -135,14 +146,16 @@ public final class BundleCopies {
     public List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         for (Repository repository : repositories.get()) {
+            boolean lacksAll = BundleUri.id(repository).filter(absent::contains).isPresent();
             BundleUri.id(repository)
                     .map(own::get)
                     .filter(state -> !state.equals(COMPLETE) && !state.startsWith(COPYING))
-                    .ifPresent(state -> problems.add(Problem.critical(
+                    .ifPresent(state -> problems.add(Problem.warning(
                                     "bundle-incomplete",
                                     Problem.THIS_NODE,
                                     "the bundle " + repository.name() + " is incomplete on this master: " + state,
-                                    "slipway bundle list")
+                                    lacksAll ? "slipway bundle import FILE" : "slipway bundle list")
+                            .criticalIf(!lacksAll)
                             .withPart(repository.name())));
         }
         return problems;

@@ -55,6 +55,13 @@ public record WithheldOffers(Map<String, String> roles, Map<AgentId, String> age
                 sentences.add(reason);
             }
         }
+        sentences.addAll(ofAgents());
+        return sentences;
+    }
+
+    /** Those of the {@link #sentences} that are about agents which are offered to nobody. */
+    public List<String> ofAgents() {
+        List<String> sentences = new ArrayList<>();
         new TreeSet<>(agents.values()).stream().limit(AGENTS_SHOWN).forEach(sentences::add);
         if (agents.size() > AGENTS_SHOWN) {
             sentences.add((agents.size() - AGENTS_SHOWN)

@@ -48,7 +48,7 @@ final class WaitReasons {
                 + failures.stream().findFirst().map(WaitReasons::lastFailure).orElse(""));
     }
 
-    /** Why an app that is not in back-off waits: what the master withholds, then why its offers were rejected. */
+    /** Why an app that is not in back-off waits: first what must change, then why other agents do not help. */
     static List<String> waiting(
             RunSpec app,
             List<Instance> instances,
@@ -81,6 +81,12 @@ final class WaitReasons {
                     sentences.stream().filter(withheld.roles()::containsValue).toList();
             sentences.removeAll(passing);
             sentences.addAll(passing);
+        }
+        // An agent that takes no tasks may have nothing to do with this app.
+        if (!refusals.isEmpty() && !awaitsWithheld(refusals, withheld)) {
+            sentences.removeAll(withheld.ofAgents());
+            sentences.addAll(withheld.ofAgents());
+            unmatched(app, refusals, withheld).ifPresent(lack -> sentences.set(0, lack + ": " + sentences.get(0)));
         }
         if (sentences.isEmpty() && !isOffered(stats, now)) {
             sentences.add("there are no " + (stats.processed() == 0 ? "" : "more ") + "offers"
@@ -121,6 +127,38 @@ final class WaitReasons {
                 .toList();
     }
 
+    /** If constraints exclude all offers, an agent that meets them may exist and have made none. */
+    private static Optional<String> unmatched(RunSpec app, List<OfferStats.Refusal> refusals, WithheldOffers withheld) {
+        if (!refusals.stream().allMatch(refusal -> breaks(refusal, RejectReason.UnfulfilledConstraint))) {
+            return Optional.empty();
+        }
+        if (app.scheduling().revocable()) {
+            return Optional.of("no agent that meets its constraints has enough idle CPUs and memory to lend");
+        }
+        return withheld.agents().isEmpty()
+                ? Optional.empty()
+                : Optional.of("no agent that takes tasks and has room meets its constraints");
+    }
+
+    private static boolean breaks(OfferStats.Refusal refusal, RejectReason rule) {
+        return refusal.rejections().stream().anyMatch(one -> one.rule() == rule);
+    }
+
+    /** Whether the instance could not run on this agent, however much room it had. */
+    private static boolean isExcluded(OfferStats.Refusal refusal) {
+        return breaks(refusal, RejectReason.UnfulfilledConstraint)
+                || refusal.rejections().stream().anyMatch(one -> one.subject().equals("data"));
+    }
+
+    /** Whether an instance waits for its data on an agent that is offered to nobody. */
+    private static boolean awaitsWithheld(List<OfferStats.Refusal> refusals, WithheldOffers withheld) {
+        return refusals.stream()
+                .flatMap(refusal -> refusal.rejections().stream())
+                .anyMatch(one -> one.subject().equals("data")
+                        && withheld.agents().keySet().stream()
+                                .anyMatch(agent -> agent.value().equals(one.wanted())));
+    }
+
     /** Whether more free resources on the agent would not help. */
     private static boolean isLasting(OfferStats.Refusal refusal) {
         return refusal.rejections().stream()
@@ -128,13 +166,13 @@ final class WaitReasons {
                 .anyMatch(rule -> rule == RejectReason.UnfulfilledConstraint || rule == RejectReason.InsufficientQuota);
     }
 
-    /** The latest rejections of agents that are still offered, those that lack the least first. */
+    /** The latest rejections of agents that are still offered, the best candidate first. */
     private static List<OfferStats.Refusal> recent(OfferStats stats, WithheldOffers withheld, Instant now) {
         return stats.refusals().stream()
                 .filter(refusal ->
                         isRecent(refusal.at(), now) && !withheld.agents().containsKey(refusal.agentId()))
-                .sorted(Comparator.comparingInt((OfferStats.Refusal refusal) ->
-                                refusal.rejections().size())
+                .sorted(Comparator.comparing(WaitReasons::isExcluded)
+                        .thenComparingInt(refusal -> refusal.rejections().size())
                         .thenComparingDouble(refusal -> missing(refusal.rejections())))
                 .toList();
     }

@@ -113,7 +113,8 @@ class MasterEntriesTest {
                 Map.of(),
                 Map.of(),
                 Maintenance.NONE,
-                List.of())));
+                List.of(),
+                Map.of())));
         directory.change(zone -> zone.with(new Entry.Agent("S1", "10.0.0.1", 1)));
     }
 

@@ -1,0 +1,101 @@
+package io.slipway.problems;
+
+import io.slipway.master.health.NodeHealth;
+import io.slipway.runtime.health.Problem;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Says which problem of one round another one follows from. The rules have no cycles. Pure. */
+final class CauseRules {
+    /** The kinds and health units that keep a node from working, the deepest cause first. */
+    private static final List<String> OF_NODES = List.of(
+            NodeHealth.DOWN,
+            "disk-full",
+            ":slipway-agent-disk",
+            ":slipway-agent-pids",
+            ":slipway-agent-memory",
+            "node-closed",
+            ":slipway-agent-checkpoints",
+            ":slipway-agent-fetcher");
+
+    private final Map<String, List<Problem>> byKind = new HashMap<>();
+    private final Map<String, Problem> byId = new HashMap<>();
+    private final Map<String, Problem> byNode = new HashMap<>();
+
+    /** @param present the oldest first */
+    CauseRules(Collection<Problem> present) {
+        for (Problem one : present) {
+            byId.put(one.id(), one);
+            byKind.computeIfAbsent(one.kind(), any -> new ArrayList<>()).add(one);
+            if (rank(one) >= 0) {
+                byNode.merge(one.subject(), one, (first, next) -> rank(next) < rank(first) ? next : first);
+            }
+        }
+    }
+
+    /** Negative for a problem that does not keep its node from working. */
+    private static int rank(Problem problem) {
+        return IntStream.range(0, OF_NODES.size())
+                .filter(i -> problem.isCritical()
+                        && (problem.kind().equals(OF_NODES.get(i))
+                                || problem.id().endsWith(OF_NODES.get(i))))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    Optional<Problem> causeOf(Finding finding) {
+        Problem effect = finding.problem();
+        Optional<Problem> cause = switch (effect.kind()) {
+            case AppProblems.FAILING ->
+                registry(effect)
+                        .or(() -> first("volume-lost", one -> one.path().equals(effect.path())))
+                        .or(() -> finding.nodes().stream()
+                                .flatMap(node -> ofNode(node).stream())
+                                .findFirst());
+            case "job-failed" -> registry(effect);
+            case "autoscale-failing", "service-warning" -> withId(AppProblems.FAILING + ":" + effect.subject());
+            case "node-closed" -> ofNode(effect.subject());
+            case NodeProblems.UNHEALTHY -> ofUnit(effect);
+            case "bundle-incomplete" -> first(effect.kind(), one -> one.severity() == effect.severity());
+            case "backup-failed", "volume-backup-old" -> withId("backup-old:backups");
+            case "volume-backup-failed", "volume-backup-impossible" ->
+                withId("backup-failed:backups").or(() -> alike(effect));
+            default -> Optional.empty();
+        };
+        return cause.filter(one -> !one.id().equals(effect.id()));
+    }
+
+    private Optional<Problem> ofUnit(Problem unit) {
+        if (unit.cause().contains("unresponsive agents")) {
+            return first(NodeHealth.DOWN, Problem::isCritical);
+        }
+        return rank(unit) >= 0 ? ofNode(unit.subject()) : alike(unit);
+    }
+
+    /** Several nodes report the same. */
+    private Optional<Problem> alike(Problem effect) {
+        return first(effect.kind(), one -> one.cause().equals(effect.cause()));
+    }
+
+    private Optional<Problem> registry(Problem effect) {
+        return RegistryProblems.blamedBy(effect).flatMap(host -> withId(RegistryProblems.FAILING + ":" + host));
+    }
+
+    private Optional<Problem> ofNode(String node) {
+        return Optional.ofNullable(byNode.get(node));
+    }
+
+    private Optional<Problem> withId(String id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    private Optional<Problem> first(String kind, Predicate<Problem> which) {
+        return byKind.getOrDefault(kind, List.of()).stream().filter(which).findFirst();
+    }
+}
