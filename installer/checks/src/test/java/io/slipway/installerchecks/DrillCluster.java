@@ -64,6 +64,7 @@ final class DrillCluster {
                 "node.jvm-options=-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
         cli("service kafka topic create --replicas 3 --partitions " + DrillLoad.PARTITIONS, DrillLoad.TOPIC);
         cli("alert add pager --to", pager.webhook());
+        cli("alert add shop --team shop --to", pager.teamWebhook());
         cli("alert add alive --type heartbeat --every " + HEARTBEAT.toSeconds() + "s --to", pager.heartbeat());
         install("backup", "--to", "/var/lib/slipway/master/backups", "--key-file", backupKey.toString())
                 .orFail();

@@ -17,7 +17,9 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +32,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The bad nights of one installed cluster with TLS and logins, under load. Its log ends with the table of {@code
- * docs/cluster/failures.md}; the times in it are reported, not asserted.
+ * docs/cluster/failures.md}; the times in it are reported, not asserted. The last step compares what an observer got
+ * with what the alerts said.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
 @LongTest(
@@ -41,12 +44,20 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class DrillTest {
+    private static final String WEB = "/shop/web";
+    private static final Duration LOSS = Duration.ofSeconds(10);
+    private static final Duration ERRORS_MAX = Duration.ofSeconds(5);
+    private static final Duration OUTAGE_MAX = Duration.ofSeconds(70);
     private static final String TLS = "/etc/slipway/tls/master";
     private static final String WORKER = "{'id':'/shop/worker','cpus':0.1,'mem':32,'cmd':'%s'}";
 
     private final List<String> table = new ArrayList<>();
+    private final List<DrillComparison.Danger> dangers = new ArrayList<>();
+    private final List<String> mismatches = new ArrayList<>();
     private DrillCluster cluster;
+    private Instant observing;
     private DrillLoad load;
+    private DrillObserver observer;
 
     @BeforeAll
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -54,13 +65,21 @@ class DrillTest {
         cluster = new DrillCluster();
         cluster.start();
         load = new DrillLoad(cluster::agentAddresses, cluster::brokers);
+        observing = Instant.now();
+        observer = new DrillObserver(cluster::agentAddresses);
     }
 
     @AfterAll
     void report() {
         if (load != null) {
             load.close();
-            cluster.pager.alerts().forEach(System.out::println);
+            observer.close();
+            List<DrillObserver.Request> requests = observer.since(observing);
+            System.out.println("the observer has sent " + requests.size() + " requests since " + observing);
+            DrillComparison.errors(requests).forEach(System.out::println);
+            dangers.forEach(System.out::println);
+            cluster.pager.alerts().forEach(alert -> System.out.println("to operators: " + alert));
+            cluster.pager.teamAlerts().forEach(alert -> System.out.println("to the team: " + alert));
         }
         System.out.println("| case | seconds to the alert | commands to recover | requests lost | writes lost |");
         table.forEach(System.out::println);
@@ -75,7 +94,7 @@ class DrillTest {
         Instant start = Instant.now();
         cluster.agents.forEach(host -> host.root("touch /srv/poison"));
 
-        Alert alert = cluster.pager.awaitFiring("app-failing", "/shop/worker", start);
+        Alert alert = awaitDanger("app-failing", "/shop/worker", start);
         assertThat(cluster.attempt("", "app log /shop/worker --since 10m --grep FATAL")
                         .said())
                 .contains("FATAL poison");
@@ -93,7 +112,7 @@ class DrillTest {
         String cron = due.getMinute() + " " + due.getHour() + " * * *";
         cluster.cli("job add shop.report --cpus 0.1 --timezone UTC --cron", cron, "--cmd", "cat /srv/sales");
 
-        Alert alert = cluster.pager.awaitFiring("job-failed", "shop.report", due.toInstant());
+        Alert alert = awaitDanger("job-failed", "shop.report", due.toInstant());
         assertThat(follow(alert).said()).contains("/srv/sales: No such file");
         cluster.agents.forEach(host -> host.root("touch /srv/sales"));
         cluster.cli("job run shop.report --wait");
@@ -111,7 +130,7 @@ class DrillTest {
         master.root("rm " + TLS + "/masters-ca.key");
         Instant start = Instant.now();
         ageCertificate(master);
-        Alert alert = cluster.pager.awaitFiring("certificate", master.address(), start);
+        Alert alert = awaitDanger("certificate", master.address(), start);
         assertThat(alert.next()).isEqualTo("slipway install deploy");
         cluster.install("deploy").orFail();
 
@@ -170,27 +189,89 @@ class DrillTest {
                 .isZero();
     }
 
+    /** Each loss is too short for the masters to act, so edge alone has to keep the app up. */
     @Test
     @Order(5)
+    void losingEachAgentOfTheAppAfterThePatch() {
+        for (TestHost agent : agentsOfTheApp()) {
+            Instant start = Instant.now();
+            List<DrillObserver.Request> requests = without(List.of(agent), () -> hasPassed(start, LOSS));
+            Duration errors = DrillComparison.errors(requests).stream()
+                    .map(DrillComparison.Errors::length)
+                    .reduce(Duration.ZERO, Duration::plus);
+            String result =
+                    "losing " + agent.name() + " after the patch: " + errors.toMillis() / 1000.0 + " s of errors";
+            if (errors.compareTo(ERRORS_MAX) >= 0) {
+                mismatches.add(result);
+            }
+            row(result, "none needed", "0");
+        }
+    }
+
+    private List<TestHost> agentsOfTheApp() {
+        List<TestHost> found = cluster.agents.stream()
+                .filter(host -> !host.root("pgrep -f '^busybox httpd' || true").isBlank())
+                .toList();
+        if (found.size() < 2) {
+            mismatches.add(WEB + " runs on " + found.size() + " agents at " + Instant.now());
+        }
+        return found;
+    }
+
+    /** Cuts hosts off until a condition holds, and returns the requests of that time once the app answers again. */
+    private List<DrillObserver.Request> without(List<TestHost> hosts, BooleanSupplier over) {
+        Instant start = Instant.now();
+        List<DrillObserver.Request> requests;
+        boolean worker = hosts.stream().anyMatch(this::hasWorker);
+        hosts.forEach(TestHost::cutOff);
+        try {
+            Await.value("the end of the loss", DrillCluster.SOON, () -> over.getAsBoolean() ? true : null);
+            requests = observer.since(start); // a request that hangs must not be saved by the host's return
+        } finally {
+            hosts.forEach(TestHost::reconnect);
+            hosts.forEach(host -> noteLoss(host.address(), worker, start));
+        }
+        Instant back = Instant.now();
+        Await.value(
+                "the app to answer for a while",
+                DrillCluster.SOON,
+                () -> hasPassed(back, ERRORS_MAX)
+                                && DrillComparison.errors(
+                                                observer.since(Instant.now().minusSeconds(3)))
+                                        .isEmpty()
+                        ? true
+                        : null);
+        return requests;
+    }
+
+    private static boolean hasPassed(Instant start, Duration time) {
+        return Instant.now().isAfter(start.plus(time));
+    }
+
+    @Test
+    @Order(6)
     void changedAddress() {
         TestHost agent = cluster.agents.get(0);
         String old = agent.address();
+        boolean worker = hasWorker(agent);
         Instant start = Instant.now();
         agent.powerOff();
         agent.powerOnAt(old.replaceFirst("[0-9]+$", "99"));
 
-        Alert alert = cluster.pager.awaitFiring("node-down", old, start);
+        Alert alert = awaitDanger("node-down", old, start);
         cluster.describeHosts();
         cluster.install("deploy").orFail();
 
         cluster.pager.awaitEnd(alert);
         awaitNoProblem();
+        noteLoss(old, worker, start);
+        noteLoss(agent.address(), false, start);
         assertThat(cluster.brokers()).contains(agent.address()).doesNotContain(old);
         row("power cut, and a changed address", seconds(start, alert), "1: `install deploy`");
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void allMastersLost() {
         String backup = cluster.workstation + "/last.backup";
         cluster.cli("secret create shop/before --generate");
@@ -257,14 +338,14 @@ class DrillTest {
 
     /** Needs the restored masters, whose homes are file systems of their own. */
     @Test
-    @Order(7)
+    @Order(8)
     void diskFillingUp() {
         TestHost master = cluster.masters().get(2);
         master.root("mount -o remount,size=1g /var/lib/slipway");
         Instant start = Instant.now();
         master.root("cd /var/lib/slipway && fallocate -l $(($(df -m --output=avail . | tail -1) - 120))M core");
 
-        Alert alert = cluster.pager.awaitFiring("disk-full", master.address(), start);
+        Alert alert = awaitDanger("disk-full", master.address(), start);
         cluster.cli("secret create shop/meanwhile --generate");
         master.root("rm /var/lib/slipway/core");
 
@@ -272,6 +353,68 @@ class DrillTest {
         assertThat(row("disk filling up", seconds(start, alert), "1: delete the file")
                         .requestsLost())
                 .isZero();
+    }
+
+    /** The only real outage, without which the comparison would prove little. */
+    @Test
+    @Order(9)
+    void losingAllAgentsOfTheApp() {
+        List<TestHost> agents = agentsOfTheApp();
+        Instant start = Instant.now();
+        List<DrillObserver.Request> requests = without(
+                agents,
+                () -> hasPassed(start, OUTAGE_MAX)
+                        || (hasPassed(start, DrillComparison.OUTAGE.plus(ERRORS_MAX))
+                                && firstDown(cluster.pager.alerts(), start).isPresent()
+                                && firstDown(cluster.pager.teamAlerts(), start).isPresent()));
+        // Kafka has lost its quorum, and edge may have lost both instances.
+        List.of("app-failing:/kafka", "app-failing:/edge")
+                .forEach(id -> dangers.add(new DrillComparison.Danger(id, start, Instant.now())));
+        if (DrillComparison.errors(requests).stream()
+                .allMatch(one -> one.length().compareTo(DrillComparison.OUTAGE) < 0)) {
+            mismatches.add("the observer has missed the outage from " + start);
+        }
+        row(
+                "all agents of the app cut off",
+                firstDown(cluster.pager.teamAlerts(), start)
+                        .map(alert -> seconds(start, alert))
+                        .orElse("none"),
+                "0");
+    }
+
+    private static Optional<Alert> firstDown(List<Alert> alerts, Instant since) {
+        return alerts.stream()
+                .filter(one -> one.received().isAfter(since) && DrillComparison.saysDown(one, WEB))
+                .findFirst();
+    }
+
+    @Test
+    @Order(10)
+    void theAlertsMatchWhatTheObserverGot() {
+        DrillComparison comparison =
+                new DrillComparison(WEB, DrillComparison.errors(observer.since(observing)), dangers);
+        comparison.mismatches(cluster.pager.alerts()).forEach(one -> mismatches.add("operators: " + one));
+        comparison.mismatches(cluster.pager.teamAlerts()).forEach(one -> mismatches.add("team: " + one));
+        assertThat(mismatches).isEmpty();
+    }
+
+    /** Waits for the alert about a fault that the drill has caused. */
+    private Alert awaitDanger(String kind, String subject, Instant start) {
+        Alert alert = cluster.pager.awaitFiring(kind, subject, start);
+        dangers.add(new DrillComparison.Danger(alert.id(), start, alert.received()));
+        return alert;
+    }
+
+    /** The only instance of the worker is down with its agent, and the observer does not see that. */
+    private void noteLoss(String address, boolean withWorker, Instant start) {
+        dangers.add(new DrillComparison.Danger("node-down:" + address, start, Instant.now()));
+        if (withWorker) {
+            dangers.add(new DrillComparison.Danger("app-failing:/shop/worker", start, Instant.now()));
+        }
+    }
+
+    private boolean hasWorker(TestHost agent) {
+        return !agent.root("pgrep -f '^sleep 86400' || true").isBlank();
     }
 
     /** Runs the command that an alert recommends. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Pager {
     private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final String START = """
-            mkdir -p /srv/pager/cgi-bin && cd /srv/pager && touch alerts beats
+            mkdir -p /srv/pager/cgi-bin && cd /srv/pager && touch alerts team beats
             cat >cgi-bin/hook <<'END'
             #!/bin/sh
             printf '%s %s\\n' "$(date +%s%3N)" "$(head -c "${CONTENT_LENGTH:-0}" | tr -d '\\n')" >>"../$QUERY_STRING"
@@ -23,7 +23,7 @@ final class Pager {
             """;
 
     /** One problem in a request. */
-    record Alert(Instant received, boolean firing, String id, String cause, String next) {}
+    record Alert(Instant received, boolean firing, boolean critical, String id, String cause, String next) {}
 
     private final TestHost host;
 
@@ -34,6 +34,10 @@ final class Pager {
 
     String webhook() {
         return "http://" + host.address() + "/cgi-bin/hook?alerts";
+    }
+
+    String teamWebhook() {
+        return "http://" + host.address() + "/cgi-bin/hook?team";
     }
 
     String heartbeat() {
@@ -61,13 +65,22 @@ final class Pager {
     }
 
     List<Alert> alerts() {
+        return read("alerts");
+    }
+
+    List<Alert> teamAlerts() {
+        return read("team");
+    }
+
+    private List<Alert> read(String file) {
         List<Alert> alerts = new ArrayList<>();
-        for (String line : lines("alerts")) {
+        for (String line : lines(file)) {
             for (JsonNode alert :
                     TwoTeams.parse(line.substring(line.indexOf(' '))).path("alerts")) {
                 alerts.add(new Alert(
                         received(line),
                         alert.path("status").asText().equals("firing"),
+                        alert.path("severity").asText().equals("critical"),
                         alert.path("id").asText(),
                         alert.path("cause").asText(),
                         alert.path("next").asText()));

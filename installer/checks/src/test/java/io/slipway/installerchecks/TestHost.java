@@ -137,6 +137,23 @@ final class TestHost {
         engine.docker("kill", name);
     }
 
+    /** Drops all packets from and to other hosts, which then see what they would see of a frozen machine. */
+    void cutOff() {
+        root("""
+                nft -f - <<'END'
+                table inet cut_off {
+                  chain arriving { type filter hook prerouting priority -400; iifname != "lo" drop; }
+                  chain leaving { type filter hook postrouting priority 400; oifname != "lo" drop; }
+                }
+                END
+                """);
+    }
+
+    /** Ends {@link #cutOff}. */
+    void reconnect() {
+        root("nft delete table inet cut_off");
+    }
+
     /** Lets {@code systemctl reboot} on the host work: its init process ends, and the engine starts it again. */
     void allowReboot() {
         root("systemd-detect-virt --container"); // only then systemd leaves devices and the kernel alone

@@ -64,6 +64,7 @@ final class CombinedRun {
     private final World world;
     private final CombinedRestores restores;
     private final CombinedClocks clocks;
+    private final CombinedOutages outages;
     private final CombinedVolumes volumes;
     private final Set<SimulatedAgent> everDrained = new HashSet<>();
     private final Faults dice;
@@ -99,6 +100,7 @@ final class CombinedRun {
         dice = world.faults();
         restores = new CombinedRestores(cluster, this::pass);
         clocks = new CombinedClocks(cluster);
+        outages = new CombinedOutages(cluster);
         volumes = new CombinedVolumes(cluster, this::pass);
         features.addAll(
                 chosen.isEmpty()
@@ -188,6 +190,7 @@ final class CombinedRun {
             world.pass(Duration.ofSeconds(1));
             rules.check();
             volumes.check();
+            outages.check();
         }
     }
 

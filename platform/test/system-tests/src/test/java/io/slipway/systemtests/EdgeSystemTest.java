@@ -56,6 +56,10 @@ class EdgeSystemTest {
             install();
             Slipway.await("an answer", SOON, () -> get().equals("200") ? true : null);
 
+            add(
+                    "deaf",
+                    "'cmd':'sleep 600','healthChecks':[{'protocol':'COMMAND','command':{'value':'true'},'delaySeconds':0}]",
+                    "'HAPROXY_0_MODE':'http'");
             noRequestIsLost();
             String list = cli("edge", "list");
             System.out.println(list);
@@ -87,6 +91,8 @@ class EdgeSystemTest {
             assertThat(awaitCertificate())
                     .as("a further order with the stored account")
                     .isNotEqualTo(first);
+            assertThat(cluster.awaitProblem("app-failing:/deaf").toString())
+                    .contains("critical", "1 of 1 ready; edge on", "no working backend");
             cli("package", "uninstall", "edge");
             Slipway.await("the end of HAProxy", SOON, () -> get().contains("ConnectException") ? true : null);
         } finally {
