@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ProxiesTest {
@@ -62,5 +63,20 @@ class ProxiesTest {
         assertThat(proxies.counts("new").requests()).isEqualTo(13);
         proxies.watch("releases", List.of());
         assertThat(proxies.counts("new")).isEqualTo(Counts.NONE);
+    }
+
+    @Test
+    void theChecksOfASilentLoadBalancerNoLongerCount() {
+        AtomicLong time = new AtomicLong();
+        Proxies all = new Proxies(time::get, task -> true);
+        all.report(
+                "e",
+                "host",
+                ProxyKind.EDGE,
+                Map.of(),
+                new Proxies.About("task", List.of(), List.of(), List.of(new Proxies.Backends("/web", ""))));
+        assertThat(all.balancers().get(0).backends()).hasSize(1);
+        time.addAndGet(Proxies.SILENCE.toNanos());
+        assertThat(all.balancers().get(0).backends()).isEmpty();
     }
 }

@@ -90,6 +90,10 @@ class BundleCopiesTest {
     void aLeaderWithoutTheFilesSaysSo() {
         leader.run(true, toLeader);
         assertThat(leader.states(id).get("m1")).contains("import the bundle again");
+        follower.run(false, toLeader);
+        for (BundleCopies restored : List.of(leader, follower)) {
+            assertThat(restored.problems()).singleElement().asString().contains("WARNING", "bundle import");
+        }
         fillLeader();
         leader.run(true, toLeader);
         assertThat(leader.states(id)).containsEntry("m1", BundleCopies.COMPLETE);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds servers that accept connections and answer nothing. The kernel of a frozen host passes HAProxy's checks, and its
+ * Finds servers that accept connections and answer nothing. The kernel of a frozen host passes TCP checks, and its
  * agent runs no health check. Only a server whose requests are stuck is probed, so a working one gets no further
  * requests. Pure, and not thread-safe.
  */
@@ -62,7 +62,7 @@ final class Hangs {
         }
     }
 
-    /** The probe is plain HTTP/1. A release that divides requests must see those that its new version leaves hanging. */
+    /** The probe is plain HTTP/1. A release that divides requests must see those that hang. */
     static boolean watches(Route route) {
         Route.Options options = route.options();
         return options.http() && !options.h2() && options.tls().isEmpty() && !route.isDivided();
