@@ -188,6 +188,7 @@ record EarlierHome(
         ClusterAudit.keepOnly(node.loop(), log);
         var silent = new ProblemSources(
                 Optional::empty,
+                Optional::empty,
                 List::of,
                 CompletableFuture::new,
                 run -> "",

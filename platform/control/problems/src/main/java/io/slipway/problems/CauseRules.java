@@ -62,7 +62,8 @@ final class CauseRules {
             case "autoscale-failing", "service-warning" -> withId(AppProblems.FAILING + ":" + effect.subject());
             case "node-closed" -> ofNode(effect.subject());
             case NodeProblems.UNHEALTHY -> ofUnit(effect);
-            case "bundle-incomplete" -> first(effect.kind(), one -> one.severity() == effect.severity());
+            case "bundle-incomplete", SpreadProblems.LOST ->
+                first(effect.kind(), one -> one.severity() == effect.severity());
             case "backup-failed", "volume-backup-old" -> withId("backup-old:backups");
             case "volume-backup-failed", "volume-backup-impossible" ->
                 withId("backup-failed:backups").or(() -> alike(effect));

@@ -6,6 +6,7 @@ import io.slipway.master.view.MasterView;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
+import io.slipway.scheduler.moves.AppSpread;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,8 +107,14 @@ final class Inspector {
                 .map(NodeProblems::source)
                 .forEach(unchecked::add);
 
+        Optional<List<AppSpread>> spreads = sources.lostSpreads().get();
+        spreads.ifPresent(all -> all.forEach(app -> found.add(SpreadProblems.find(app))));
         List<Finding> unplanned = planned.withoutRestore(found, tracker::isOpen, nanos);
-        ProblemTracker.Changes changes = tracker.update(unplanned, source -> isAmong(source, unchecked), now, nanos);
+        ProblemTracker.Changes changes = tracker.update(
+                unplanned,
+                source -> source.equals(SpreadProblems.SOURCE) ? spreads.isEmpty() : isAmong(source, unchecked),
+                now,
+                nanos);
         List<Problem> listed = sorted(open());
         return new Inspection(
                 new ProblemList(listed, List.copyOf(unchecked), now, causes.update(unplanned, listed, nanos)),

@@ -5,6 +5,7 @@ import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.master.health.NodeHealth;
 import io.slipway.master.view.MasterView;
+import io.slipway.scheduler.moves.AppSpread;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +17,13 @@ import java.util.function.Supplier;
  * What the leader checks for problems. No part may block.
  *
  * @param scheduler its newest snapshot; empty until it leads
+ * @param lostSpreads empty until the scheduler has looked for them
  * @param jobWaits why a run is not launched
  * @param health asks all nodes
  */
 public record ProblemSources(
         Supplier<Optional<SchedulerSnapshot>> scheduler,
+        Supplier<Optional<List<AppSpread>>> lostSpreads,
         Supplier<List<Proxies.About>> balancers,
         Supplier<CompletableFuture<JobsState>> jobs,
         Function<Run, String> jobWaits,

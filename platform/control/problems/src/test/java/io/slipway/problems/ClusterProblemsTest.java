@@ -92,6 +92,7 @@ class ClusterProblemsTest {
         api = problems.watch(
                         new ProblemSources(
                                 Optional::empty,
+                                Optional::empty,
                                 List::of,
                                 () -> CompletableFuture.completedFuture(jobs),
                                 run -> "no room",

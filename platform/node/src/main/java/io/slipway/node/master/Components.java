@@ -354,6 +354,7 @@ public final class Components {
         Scheduler scheduler = shared.scheduler();
         ProblemSources sources = new ProblemSources(
                 () -> scheduler.api().isLeading() ? Optional.of(scheduler.snapshot()) : Optional.empty(),
+                scheduler::lostSpreads,
                 scheduler.proxies()::balancers,
                 shared.jobs()::read,
                 shared.jobs()::waitReason,

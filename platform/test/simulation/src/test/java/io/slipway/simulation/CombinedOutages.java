@@ -102,6 +102,7 @@ final class CombinedOutages {
                 new ComponentContext(time.newLoop("problems"), new Ids(new Random(1)), new Metrics()), log);
         ProblemSources sources = new ProblemSources(
                 () -> Optional.of(leader.scheduler().snapshot()),
+                leader.scheduler()::lostSpreads,
                 List::of,
                 () -> CompletableFuture.completedFuture(JobsState.EMPTY),
                 run -> "",

@@ -32,10 +32,15 @@ class RebalancingTest {
     @Test
     void aLostSpreadIsReportedAndARequestRepairsItStartingFirst() {
         team.crowd(WEB, "'cpus':0.5,'instances':6,'upgradeStrategy':{'minimumHealthCapacity':0}");
-        team.pass(120);
-        assertThat(team.scheduler().lostSpreads().orElseThrow())
-                .extracting(AppSpread::onlyIn)
-                .containsExactly("node agent-0");
+        CombinedOutages outages = new CombinedOutages(team.cluster);
+        for (int second = 0; second < 120; second++) {
+            team.pass(1);
+            outages.check();
+        }
+        assertThat(outages.problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.id()).isEqualTo("spread-lost:/shop/web");
+            assertThat(problem.cause()).contains("lost with node agent-0");
+        });
 
         rebalance();
 
