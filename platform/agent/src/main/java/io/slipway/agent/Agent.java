@@ -19,8 +19,10 @@ import io.slipway.agent.http.DiskApi;
 import io.slipway.agent.http.ExecutorApi;
 import io.slipway.agent.http.FilesApi;
 import io.slipway.agent.http.ImagePullApi;
+import io.slipway.agent.http.ImageResolveApi;
 import io.slipway.agent.http.ImagesApi;
 import io.slipway.agent.http.JavaApi;
+import io.slipway.agent.http.PortProbeApi;
 import io.slipway.agent.identity.AgentEvents;
 import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.jdk.JdkSearch;
@@ -216,6 +218,8 @@ public final class Agent {
                         disk::register,
                         data::register,
                         new ImagePullApi(tasks, loop)::register,
+                        new PortProbeApi(tasks, loop)::register,
+                        new ImageResolveApi(services.containerizers().catalog())::register,
                         new JavaApi(services.jdks(), services.fetcher().java(), threads.executor())::register,
                         new ImagesApi(services.containerizers().catalog())::register));
     }

@@ -3,6 +3,7 @@ package io.slipway.agent.container;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,33 @@ public interface ImageCatalog {
      * @param present whether the engine has an image of this name
      */
     record Check(String problem, String digest, List<String> platforms, boolean present) {}
+
+    /**
+     * A tag of a release.
+     *
+     * @param force whether only the registry counts
+     * @param alone whether the cluster has no other engine, so that a copy that a user has put here counts
+     * @param logins a Docker configuration to try before that of the agent
+     */
+    record Tag(String image, boolean force, boolean alone, Optional<String> logins) {
+        @Override
+        public String toString() {
+            return image;
+        }
+    }
+
+    /**
+     * The image that a tag means.
+     *
+     * @param digest empty if it is not known; the id of a local image
+     * @param local whether it is the engine's own
+     * @param aliases the id and all digests of the engine's copy
+     * @param unused whether no running container has it
+     */
+    record Resolved(String problem, String digest, boolean local, List<String> aliases, boolean unused) {}
+
+    /** Finds the image in the engine if it was built or loaded there, and otherwise asks its registry. */
+    CompletableFuture<Resolved> resolve(Tag tag);
 
     CompletableFuture<List<Image>> list();
 

@@ -1,5 +1,6 @@
 package io.slipway.agent.task;
 
+import io.slipway.agent.check.Prober;
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ImageCatalog;
@@ -93,6 +94,15 @@ public final class TaskRegistry {
             run.connected();
         }
         return run;
+    }
+
+    /** What probes a task; empty unless it runs. */
+    public Optional<Prober> prober(TaskId task) {
+        return tasks.values().stream()
+                .filter(run -> run.active() && run.record().task().taskId().equals(task))
+                .findFirst()
+                .flatMap(TaskRun::container)
+                .map(running -> services.prober().of(services.host(), running));
     }
 
     /** The running task that was given this token. */

@@ -292,6 +292,26 @@ public final class Proxies {
                 .toList();
     }
 
+    /**
+     * The last report of a load balancer.
+     *
+     * @param served the watched tasks to which it sends requests
+     */
+    public record EdgeReport(String host, About about, Set<String> served) {}
+
+    /** The reports of the load balancers that have not fallen silent. */
+    public synchronized List<EdgeReport> edges() {
+        return present(Set.of(ProxyKind.EDGE))
+                .filter(proxy -> !isSilent(proxy))
+                .map(proxy -> new EdgeReport(
+                        proxy.name(),
+                        proxy.about(),
+                        Set.copyOf(proxy.tasks().keySet().stream()
+                                .filter(task -> proxy.of(task).weight() > 0)
+                                .toList())))
+                .toList();
+    }
+
     /** Why a load balancer leaves out a version of an app; empty if none does. */
     public synchronized Optional<String> refusal(PathId app, Instant configuredAt) {
         return present(Set.of(ProxyKind.EDGE))

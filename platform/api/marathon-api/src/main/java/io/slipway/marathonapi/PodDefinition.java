@@ -220,14 +220,24 @@ public record PodDefinition(
 
     private PodDefinition with(
             int count, @Nullable Autoscale policy, String newRole, Instant madeAt, VersionInfo info) {
-        return with(count, policy, scheduling, newRole, madeAt, info);
+        return with(labels, count, policy, scheduling, newRole, madeAt, info);
+    }
+
+    PodDefinition withLabels(Map<String, String> others) {
+        return with(others, instances, autoscale, scheduling, role, version, versionInfo);
     }
 
     private PodDefinition with(
-            int count, @Nullable Autoscale policy, Scheduling rules, String newRole, Instant madeAt, VersionInfo info) {
+            Map<String, String> newLabels,
+            int count,
+            @Nullable Autoscale policy,
+            Scheduling rules,
+            String newRole,
+            Instant madeAt,
+            VersionInfo info) {
         return new PodDefinition(
                 id,
-                labels,
+                newLabels,
                 user,
                 environment,
                 containers,
@@ -255,6 +265,7 @@ public record PodDefinition(
     public boolean hasSameConfigAs(RunSpec other) {
         return other instanceof PodDefinition pod
                 && with(
+                                labels,
                                 pod.instances,
                                 pod.autoscale,
                                 scheduling.withBudgetOf(pod.scheduling),

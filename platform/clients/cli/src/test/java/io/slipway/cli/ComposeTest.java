@@ -147,4 +147,20 @@ class ComposeTest {
 
         assertThat(run.err()).contains(said).doesNotContain(notSaid);
     }
+
+    @Test
+    void onlyAnEdgeThatRunsHasAnAddress() {
+        String file = WEB + "    ports: ['8080:80']";
+        answer("PUT /v2/apps/store/web", 200, "{'steps':[]}");
+        answer("POST /slipway/v1/releases", 201, "{'id':'r','state':'deploying','deployments':['d']}");
+        answer("GET /slipway/v1/releases/r", 200, "{'id':'r','state':'live','deployments':['d']}");
+        answer("GET /v2/apps/edge", 200, "{'app':{'id':'/edge','tasks':[]}}");
+        CommandRun run = CommandRun.withInput(door, file, "deploy", "-f", "-");
+        assertThat(run.out() + run.err())
+                .contains("no instance of edge is running")
+                .doesNotContain(" is at ");
+
+        answer("GET /v2/apps/edge", 200, "{'app':{'id':'/edge','tasks':[{'host':'node-1','state':'TASK_RUNNING'}]}}");
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-").out()).contains("is at node-1:8080");
+    }
 }

@@ -356,7 +356,7 @@ class DeployTest {
     @Test
     void acceptsWindowsFiles() throws Exception {
         look(OLD, "0 RUNNING+ " + OLD);
-        door.on("PUT /v2/apps/shop/cart", 200, "{\"steps\":[]}");
+        door.on(BEGIN, 200, "{\"steps\":[]}");
         String text = "\uFEFF{\"id\": \"/shop/cart\",\r\n \"cmd\": \"echo ${msg} é\"}\r\n";
         Path file = folder.resolve("app.json");
         Path variables = Files.writeString(folder.resolve("a.env"), "\uFEFFmsg=ö\r\n");
@@ -376,7 +376,7 @@ class DeployTest {
     @Test
     void warnsAboutMissingHealthChecks() throws Exception {
         look(OLD, "0 RUNNING+ " + OLD);
-        door.on("PUT /v2/apps/shop/cart", 200, "{\"steps\":[]}");
+        door.on(BEGIN, 200, "{\"steps\":[]}");
         String definition = "{\"id\":\"/shop/cart\",\"cmd\":\"serve $PORT0 \\u001b[31m\",\"cpus\":null}";
 
         CommandRun run = deploy(Map.of(), "-f", definition(definition), "--dry-run");
@@ -479,7 +479,7 @@ class DeployTest {
                 200,
                 "{\"workloads\":[{\"summary\":\"no room\",\"reasons\":[\"too large\"]}]}");
         look(OLD, "0 RUNNING+ " + OLD);
-        door.on("PUT /v2/apps/shop/cart", http -> {
+        door.on(BEGIN, http -> {
             assertThat(http.query().first("dryRun")).contains("true");
             return HttpResponse.json(
                     200, "{\"steps\":[{\"actions\":[{\"action\":\"RestartApplication\",\"app\":\"/shop/cart\"}]}]}");
@@ -532,5 +532,28 @@ class DeployTest {
         Json sent = released();
         assertThat(sent.get("cmd").text("")).isEqualTo("a");
         assertThat(sent.get("instances").number(0)).as("the current number").isEqualTo(1);
+    }
+
+    @Test
+    void showsTheChangesAndUrlsThatTheClusterHasFound() throws Exception {
+        look(OLD, "0 RUNNING+ " + OLD);
+        Json changes = Json.parse("""
+[{"id":"/shop/cart","action":"restart","reasons":["image api is now sha256:22"],
+  "before":{"portDefinitions":[{"port":1,"name":"http"}]},"after":{"portDefinitions":[{"port":1}]}}]""");
+        door.on(
+                BEGIN,
+                201,
+                release("deploying", List.of("dep-1"))
+                        .with("changes", changes)
+                        .with("warnings", Json.texts(List.of("no registry")))
+                        .toString());
+        release = poll -> release("live", List.of("dep-1"))
+                .with("apps", Json.parse("[{\"id\":\"/shop/cart\",\"urls\":[\"http://shop.test/\"]}]"));
+
+        CommandRun run = deploy(Map.of(), "-f", definition("{\"id\":\"/shop/cart\",\"cmd\":\"serve\"}"));
+
+        assertThat(run.err())
+                .contains("/shop/cart: portDefinitions changed; image api is now sha256:22", "warning: no registry");
+        assertThat(run.out()).contains("  url        http://shop.test/\n");
     }
 }

@@ -104,4 +104,18 @@ class SecretTest {
         assertThat(CommandRun.of(door, "secret", "delete", "shop/db").exitCode())
                 .isZero();
     }
+
+    @Test
+    void anEqualValueRestartsOnlyTasksThatLackIt() {
+        door.on("PUT " + ONE, 409, "{}")
+                .on("POST /v2/apps/b/restart", 200, "{}")
+                .on("GET " + ONE, 200, """
+{"secrets":[{"path":"shop/db","versions":[{"number":2,"created":"2026-01-01T00:00:00Z"}],
+  "users":[{"kind":"app","id":"/a","instances":1},{"kind":"app","id":"/b","instances":1,"outdated":1}]}]}""");
+
+        CommandRun run = CommandRun.withInput(door, "x", "secret", "create", "shop/db", "--replace", "--restart");
+
+        assertThat(run.out()).isEqualTo("Secret shop/db is unchanged.\n");
+        assertThat(run.err()).isEqualTo("Restarting app /b.\n");
+    }
 }

@@ -53,6 +53,27 @@ public record Release(Json json) {
                 .toList();
     }
 
+    /** The URLs at which edge serves one of its apps. Only {@link Releases#get} of a live release has them. */
+    public List<String> urls(String app) {
+        return ofApp(app).get("urls").texts();
+    }
+
+    /** The version that it has given to an app; empty if it has not changed the app. */
+    public Optional<String> newVersion(String app) {
+        return ofApp(app)
+                .get("version")
+                .text()
+                .filter(version ->
+                        !version.equals(ofApp(app).get("versionBefore").text("")));
+    }
+
+    private Json ofApp(String id) {
+        return json.get("apps").items().stream()
+                .filter(app -> app.get("id").text("").equals(id))
+                .findFirst()
+                .orElse(Json.MISSING);
+    }
+
     /** The ids of its deployments: one for the new version, and one for a rollback. */
     public List<String> deployments() {
         return json.get("deployments").texts();

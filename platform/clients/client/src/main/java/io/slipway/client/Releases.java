@@ -27,6 +27,22 @@ public final class Releases {
         return new Release(api.change("POST", RELEASES + "?force=" + force, body, retry));
     }
 
+    /** What {@link #begin} would change. Its JSON also has the steps of a {@link Deployment}. Nothing is changed. */
+    public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
+        Json answer = api.change(
+                "POST",
+                RELEASES + "?dryRun=true&force=true",
+                policy.json().with("apps", Json.array(definitions)),
+                retry);
+        if (!policy.jobs().isEmpty() && !answer.get("runsJobs").flag(false)) {
+            throw ClientException.refused(
+                    409,
+                    "this cluster cannot run jobs in a release, so nothing was changed; upgrade it first",
+                    Json.MISSING);
+        }
+        return new ReleasePlan(answer);
+    }
+
     /** The steps that a deployment of these apps and pods would take. Nothing is changed. */
     public List<List<Deployment.Action>> plan(List<Json> definitions) {
         Json body = Json.object().with("apps", Json.array(definitions));
@@ -39,15 +55,8 @@ public final class Releases {
      * @throws ClientException if they are refused, or if the cluster is so old that it would release without them
      */
     public void checkJobs(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
-        Json body = policy.json().with("apps", Json.array(definitions));
-        if (!policy.jobs().isEmpty()
-                && !api.change("POST", RELEASES + "?dryRun=true&force=true", body, retry)
-                        .get("runsJobs")
-                        .flag(false)) {
-            throw ClientException.refused(
-                    409,
-                    "this cluster cannot run jobs in a release, so nothing was changed; upgrade it first",
-                    Json.MISSING);
+        if (!policy.jobs().isEmpty()) {
+            ReleasePlan unused = preview(definitions, policy, retry);
         }
     }
 

@@ -6,6 +6,8 @@ import io.slipway.placement.VolumeGuests;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.deployment.DisruptionBudget;
 import io.slipway.scheduler.inplace.ImagePuller;
+import io.slipway.scheduler.tags.TagResolver;
+import io.slipway.scheduler.warmup.PortProber;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Connectors {
     volatile Probes probes = Probes.NONE;
     volatile ImagePuller puller = ImagePuller.NONE;
+    volatile PortProber ports = PortProber.NONE;
+    volatile @Nullable TagResolver tags;
     volatile @Nullable JobRunner jobs;
 
     volatile Optional<VolumeGuests> guests = Optional.empty();

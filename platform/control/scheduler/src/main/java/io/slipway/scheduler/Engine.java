@@ -4,6 +4,7 @@ import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
@@ -24,6 +25,7 @@ import io.slipway.scheduler.launch.RestingPorts;
 import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.SnapshotPublisher;
+import io.slipway.scheduler.state.PinnedImages;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.util.List;
@@ -109,6 +111,18 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     /** What proxies have reported. Any thread. */
     Proxies proxies() {
         return context.proxies();
+    }
+
+    /** Whether the format of the log has the digests of images. */
+    boolean keepsDigests() {
+        return shell.formatLevel() >= PinnedImages.LEVEL;
+    }
+
+    /** The agents; never completes if the master does not lead. Any thread. */
+    CompletableFuture<Fleet> fleet() {
+        CompletableFuture<Fleet> fleet = new CompletableFuture<>();
+        context.gateway().fleet(fleet::complete);
+        return fleet;
     }
 
     Connectors connectors() {

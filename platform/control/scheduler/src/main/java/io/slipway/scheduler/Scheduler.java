@@ -24,6 +24,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.hosts.Edges;
 import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.inplace.VolumeUsers;
@@ -41,7 +42,9 @@ import io.slipway.scheduler.operations.TaskOperations;
 import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.Snapshot;
+import io.slipway.scheduler.tags.TagResolver;
 import io.slipway.scheduler.tasks.Adoption;
+import io.slipway.scheduler.warmup.PortProber;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -209,6 +212,16 @@ public final class Scheduler implements AutoCloseable {
         engine.connectors().puller = puller;
     }
 
+    /** How releases find out which images their tags mean. */
+    public void resolveTagsWith(TagResolver resolver) {
+        engine.connectors().tags = resolver;
+    }
+
+    /** How releases find out whether tasks without health checks accept connections. */
+    public void probePortsWith(PortProber prober) {
+        engine.connectors().ports = prober;
+    }
+
     /** What proxies have reported to this master while it leads. */
     public Proxies proxies() {
         return engine.proxies();
@@ -340,8 +353,15 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<StartedRelease> release(ReleaseRequest request, Options options) {
-            return engine.submit(
-                    builder -> new Releases(builder, ids).begin(request, options, engine.connectors().jobs));
+            return new ReleaseRequests(engine, ids, options).start(builder -> request);
+        }
+
+        @Override
+        public List<String> urls(PathId app) {
+            Group root = snapshot().root();
+            return root.runSpec(app)
+                    .map(new Edges(root, engine.proxies().edges())::urls)
+                    .orElse(List.of());
         }
 
         @Override
@@ -358,7 +378,8 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<StartedRelease> retryRelease(String id, Options options) {
-            return engine.submit(builder -> new Releases(builder, ids).retry(id, options, engine.connectors().jobs));
+            return new ReleaseRequests(engine, ids, options)
+                    .start(builder -> new Releases(builder, ids).again(id, options));
         }
 
         @Override

@@ -31,6 +31,7 @@ import io.slipway.scheduler.tasks.Reactivations;
 import io.slipway.scheduler.tasks.TaskKiller;
 import io.slipway.scheduler.volume.NodeChoice;
 import io.slipway.scheduler.volume.VolumeKeeper;
+import io.slipway.scheduler.warmup.Warmups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -72,6 +73,7 @@ final class Term {
     private final ReconcileLoop reconcileLoop;
     private final TaskKiller taskKiller;
     private final EffectRunner effects;
+    private final Warmups warmups;
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
     private final Reactivations reactivations = new Reactivations();
@@ -106,8 +108,14 @@ final class Term {
         this.taskKiller = new TaskKiller(loop, core, context.proxies(), session::call, events, component.events());
         this.effects =
                 new EffectRunner(taskKiller, events, component.events(), component.metrics(), this::updateSnapshot);
+        this.warmups = new Warmups(core, (agent, task, ports) -> connectors.ports.open(agent, task, ports));
         this.observer = new ReleaseObserver(
-                core, published.endpoints(), context.proxies(), () -> connectors.probes, () -> connectors.jobs);
+                core,
+                warmups,
+                published.endpoints(),
+                context.proxies(),
+                () -> connectors.probes,
+                () -> connectors.jobs);
         this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decisions.decideNow(decider, false));
         this.volumes = new Throttle(loop, keeper(context.config())::run);
         Throttle releases = new Throttle(loop, this::advanceReleases);
@@ -202,7 +210,8 @@ final class Term {
             checkVolumes();
         }
         return decisions.decideNow(
-                builder -> DeploymentReconciler.round(builder, apps, deployments, moves::needsExtra, connectedAt, ids),
+                builder -> DeploymentReconciler.round(
+                        builder, apps, deployments, moves::needsExtra, connectedAt, ids, warmups),
                 DeploymentReconciler.Left.NOTHING);
     }
 
@@ -261,10 +270,12 @@ final class Term {
 
     /** Advances releases, which also depend on time. After a failover, the state of their tasks must be known first. */
     private void advanceReleases() {
-        if (session.knowsAllTasks()
+        boolean moved = session.knowsAllTasks()
                 && releaseLoop.advance(
-                        published.snapshot().releases(), loop.clock().now())) {
-            reconcileLoop.run();
+                        published.snapshot().releases(), loop.clock().now());
+        Set<PathId> settled = warmups.takeProgressed();
+        if (moved || !settled.isEmpty()) {
+            reconcileLoop.run(settled);
             publishing.soon();
         }
     }

@@ -68,6 +68,8 @@ import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.probes.AgentImages;
+import io.slipway.probes.AgentPorts;
+import io.slipway.probes.AgentTags;
 import io.slipway.probes.TaskCommands;
 import io.slipway.problems.ProblemSources;
 import io.slipway.problems.ProblemsApi;
@@ -195,6 +197,9 @@ public final class Components {
         scheduler.checkWith(new Probes(context.base().config().prometheus(), new TaskCommands(context.agents())));
         scheduler.runJobsWith(new ReleaseRuns(context.shared().jobs()));
         scheduler.shareVolumesWith(context.shared().jobs().volumes());
+        scheduler.resolveTagsWith(
+                new AgentTags(context.agents(), context.shared().secrets()::find));
+        scheduler.probePortsWith(new AgentPorts(context.agents()));
         scheduler.pullWith(new AgentImages(context.agents(), context.shared().secrets()::find));
         return Started.serving(marathon(context)).withHealth(scheduler::health).withClose(scheduler::close);
     }

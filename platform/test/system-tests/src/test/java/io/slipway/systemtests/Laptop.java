@@ -28,7 +28,7 @@ final class Laptop implements AutoCloseable {
             """;
 
     final DockerEngine engine;
-    private final Host host;
+    final Host host;
     private final Path home;
     private final Path output;
     private final int user;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -116,5 +117,49 @@ record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanu
                 manifest.at("/Descriptor/digest").asText(),
                 platforms,
                 present);
+    }
+
+    @Override
+    public CompletableFuture<Resolved> resolve(Tag tag) {
+        return later(() -> own(tag))
+                .thenCompose(own -> own.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> check(tag.image(), tag.logins().orElse(null))
+                                .thenCompose(check -> later(() -> ofRegistry(tag, check)))));
+    }
+
+    private Optional<Resolved> own(Tag tag) throws IOException {
+        ImageName name = ImageName.parse(tag.image());
+        Optional<Images.Present> own = pulls.find(name)
+                .filter(present -> !tag.force()
+                        && (Images.digests(name, present).isEmpty() || (tag.alone() && !pulls.hasPulled(present))));
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(resolved(name, id(own.get().inspected().path("Id").asText()), true, own));
+    }
+
+    private Resolved ofRegistry(Tag tag, Check check) throws IOException {
+        if (check.digest().isEmpty()) {
+            return new Resolved(check.problem(), "", false, List.of(), false);
+        }
+        ImageName name = ImageName.parse(tag.image() + "@" + check.digest());
+        return resolved(name, check.digest(), false, pulls.find(name));
+    }
+
+    private Resolved resolved(ImageName name, String digest, boolean local, Optional<Images.Present> copy)
+            throws IOException {
+        List<String> aliases = new ArrayList<>();
+        copy.ifPresent(present -> {
+            aliases.add(id(present.inspected().path("Id").asText()));
+            aliases.addAll(Images.digests(name, present));
+        });
+        boolean unused = engine.get("/containers/json").findValuesAsText("ImageID").stream()
+                .map(EngineImages::id)
+                .noneMatch(aliases::contains);
+        return new Resolved("", digest, local, aliases, unused);
+    }
+
+    /** Some engines leave out the name of the hash. */
+    private static String id(String text) {
+        return text.contains(":") ? text : "sha256:" + text;
     }
 }

@@ -120,18 +120,28 @@ final class Images {
     /** Empty unless this agent has pulled the tag: other agents could not get an image that was built or loaded. */
     Optional<String> withDigest(ImageSpec image, Present present) {
         ImageName name = ImageName.parse(image.name());
-        boolean pulled = image.container().forcePull() || records.names().contains(present.name());
+        boolean pulled = image.container().forcePull() || hasPulled(present);
         if (name.hasDigest() || !pulled || fromBundles.contains(name)) {
             return Optional.empty();
         }
+        return digests(name, present).stream().findFirst().map(digest -> image.name() + "@" + digest);
+    }
+
+    /** Whether this agent has put the image into the engine. */
+    boolean hasPulled(Present present) {
+        return records.names().contains(present.name());
+    }
+
+    /** The digests that a copy has in the repository of {@code name}; none if it has never been there. */
+    static List<String> digests(ImageName name, Present present) {
         return present.inspected()
                 .path("RepoDigests")
                 .valueStream()
                 .flatMap(one -> ImageName.find(one.asText()).stream())
                 .filter(one -> one.registry().equals(name.registry())
                         && one.repository().equals(name.repository()))
-                .findFirst()
-                .map(one -> image.name() + "@" + one.version());
+                .map(ImageName::version)
+                .toList();
     }
 
     /** The engine's copy of an image. Blocks. */

@@ -127,6 +127,15 @@ record ClusterFacts(
         return paths.contains("/") ? List.of() : paths;
     }
 
+    /** Whether an instance of edge works now. */
+    static boolean edgeServes(SlipwayClient client) {
+        return installed(client, ifOffered(() -> client.packages().list(), List.of()), "edge").stream()
+                .flatMap(edge -> edge.tasks().stream()
+                        .filter(task -> task.running() && task.healthy().orElse(!edge.hasHealthChecks())))
+                .findAny()
+                .isPresent();
+    }
+
     private static Optional<App> installed(SlipwayClient client, List<InstalledPackage> packages, String name) {
         return Stream.concat(
                         Stream.of("/" + name),

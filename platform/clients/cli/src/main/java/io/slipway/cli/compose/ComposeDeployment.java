@@ -280,6 +280,12 @@ public final class ComposeDeployment {
 
     /** Says where the application answers. */
     public void reportPorts(Consumer<String> out) {
+        if (!facts.local() && !translation.published().isEmpty() && !ClusterFacts.edgeServes(client)) {
+            context.terminal()
+                    .note("slipway: warning: the published ports cannot be reached, "
+                            + "because no instance of edge is running and healthy.");
+            return;
+        }
         translation
                 .published()
                 .forEach(port -> out.accept("Port " + port.containerPort() + "/" + port.protocol() + " of " + port.app()

@@ -13,6 +13,8 @@ import io.slipway.runtime.text.EscapedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,10 +55,11 @@ public final class AppHistory extends ApiCommand {
         App app = find(id);
         VersionHistory line = read(client(), app, last);
         ChangeAuthors authors = authors(app.id());
+        Set<String> released = released(app.id());
         if (json()) {
             List<Json> all = new ArrayList<>();
             for (int i = 0; i < Math.min(last, line.versions().size()); i++) {
-                all.add(json(app, line, i, authors)
+                all.add(json(app, line, i, authors, line.build(i, released))
                         .with("files", files ? Json.texts(line.fileChanges(i)) : Json.MISSING));
             }
             terminal().json(Json.array(all));
@@ -66,7 +69,7 @@ public final class AppHistory extends ApiCommand {
         List<String> builds = new ArrayList<>();
         for (int i = 0; i < Math.min(last, line.versions().size()); i++) {
             App version = new App(line.versions().get(i));
-            BuildInfo buildInfo = BuildInfo.of(version.labels());
+            BuildInfo buildInfo = line.build(i, released);
             table.row(
                     version.version(),
                     Format.since(version.version(), now()),
@@ -109,6 +112,17 @@ public final class AppHistory extends ApiCommand {
                 .toList());
     }
 
+    /** The versions of the releases that the cluster still knows. */
+    private Set<String> released(String app) {
+        try {
+            return client().releases().list().stream()
+                    .flatMap(release -> release.newVersion(app).stream())
+                    .collect(Collectors.toSet());
+        } catch (ClientException e) {
+            return Set.of(); // a master that does not lead may still show the versions
+        }
+    }
+
     private ChangeAuthors authors(String app) {
         try {
             return ChangeAuthors.of(client().accounts().audit(1000), app);
@@ -133,7 +147,7 @@ public final class AppHistory extends ApiCommand {
         return changes.isEmpty() ? "none: restarted, or from another build" : String.join("; ", changes);
     }
 
-    private static Json json(App app, VersionHistory line, int index, ChangeAuthors authors) {
+    private static Json json(App app, VersionHistory line, int index, ChangeAuthors authors, BuildInfo build) {
         App version = new App(line.versions().get(index));
         Json json = Json.object()
                 .with("version", version.version())
@@ -145,8 +159,7 @@ public final class AppHistory extends ApiCommand {
                                 .count())
                 .with("changes", Json.texts(line.changes(index)))
                 .with("who", authors.of(version.version()).map(Json::of).orElse(Json.NULL));
-        for (Map.Entry<String, String> label :
-                BuildInfo.of(version.labels()).variables().entrySet()) {
+        for (Map.Entry<String, String> label : build.variables().entrySet()) {
             json = json.with(label.getKey().toLowerCase(java.util.Locale.ROOT), label.getValue());
         }
         return json;

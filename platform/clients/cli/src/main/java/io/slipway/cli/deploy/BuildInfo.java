@@ -1,5 +1,6 @@
 package io.slipway.cli.deploy;
 
+import io.slipway.marathonapi.ReleaseLabels;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,21 +13,17 @@ import java.util.Optional;
  * @param artifactSha256 the SHA-256 of the build artifact, in hexadecimal
  */
 record BuildInfo(Optional<String> commit, Optional<String> buildUrl, Optional<String> artifactSha256) {
-    static final String COMMIT_LABEL = "SLIPWAY_GIT_COMMIT";
-    static final String BUILD_LABEL = "SLIPWAY_BUILD_URL";
-    static final String ARTIFACT_LABEL = "SLIPWAY_ARTIFACT_SHA256";
-
     /** Reads the labels of a version. */
     static BuildInfo of(Map<String, String> labels) {
         return new BuildInfo(
-                Optional.ofNullable(labels.get(COMMIT_LABEL)),
-                Optional.ofNullable(labels.get(BUILD_LABEL)),
-                Optional.ofNullable(labels.get(ARTIFACT_LABEL)));
+                Optional.ofNullable(labels.get(ReleaseLabels.COMMIT)),
+                Optional.ofNullable(labels.get(ReleaseLabels.BUILD)),
+                Optional.ofNullable(labels.get(ReleaseLabels.ARTIFACT)));
     }
 
     /** The labels for the known values. */
     Map<String, String> labels() {
-        return named(COMMIT_LABEL, BUILD_LABEL, ARTIFACT_LABEL);
+        return named(ReleaseLabels.COMMIT, ReleaseLabels.BUILD, ReleaseLabels.ARTIFACT);
     }
 
     /** The same values as variables for a definition, with the names that Jenkins uses. */

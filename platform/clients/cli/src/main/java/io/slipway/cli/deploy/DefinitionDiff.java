@@ -2,6 +2,7 @@ package io.slipway.cli.deploy;
 
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.ReleaseLabels;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +20,6 @@ final class DefinitionDiff {
 
     /** Shown elsewhere, or set by the scheduler. */
     private static final Set<String> IGNORED = Set.of("id", "version", "versionInfo", "ports", "uris", "files");
-
-    private static final Set<String> OWN_LABELS =
-            Set.of(BuildInfo.COMMIT_LABEL, BuildInfo.BUILD_LABEL, BuildInfo.ARTIFACT_LABEL);
 
     /** Marathon's defaults for numbers. */
     private static final Map<String, BigDecimal> DEFAULTS =
@@ -176,7 +174,7 @@ final class DefinitionDiff {
         List<String> names = new ArrayList<>();
         Set<String> all = new TreeSet<>(before.fields().keySet());
         all.addAll(after.fields().keySet());
-        all.removeAll(OWN_LABELS);
+        all.removeAll(ReleaseLabels.ALL);
         for (String name : all) {
             if (before.get(name).isMissing()) {
                 names.add("+" + name);
@@ -198,7 +196,7 @@ final class DefinitionDiff {
     }
 
     private static boolean same(Json one, Json other) {
-        return one.fields().keySet().equals(other.fields().keySet()) && covers(one, other);
+        return covers(one, other) && covers(other, one);
     }
 
     /** Whether {@code full} contains everything in {@code written}. */

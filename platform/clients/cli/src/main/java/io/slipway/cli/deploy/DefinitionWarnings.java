@@ -25,7 +25,7 @@ final class DefinitionWarnings {
         if (!new App(app).hasHealthChecks() && serves(app)) {
             advice.add((new App(app).isPod() ? "no container has a healthCheck" : "it has no healthChecks")
                     + ": instances count as live after running for " + settleTime.toSeconds()
-                    + " s, and old ones are stopped as soon as new ones run");
+                    + " s and accepting connections, even if they answer with errors");
         }
         if (commands(app).stream().anyMatch(text -> text.indexOf('\r') >= 0)) {
             advice.add("its command has carriage returns (\\r"

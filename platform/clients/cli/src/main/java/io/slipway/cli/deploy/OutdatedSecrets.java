@@ -10,17 +10,9 @@ final class OutdatedSecrets {
 
     private OutdatedSecrets() {}
 
-    /** The warnings for one app or pod of a release. */
-    static List<String> warnings(SlipwayClient client, Json present, Json definition) {
+    /** The warnings for an app or pod that keeps its tasks. */
+    static List<String> warnings(SlipwayClient client, Json definition) {
         String id = definition.get("id").text("");
-        if (present.isMissing()
-                || !DefinitionDiff.to(present, definition.with("instances", Json.MISSING))
-                        .isEmpty()
-                || !present.get("labels")
-                        .fields()
-                        .equals(definition.get("labels").fields())) {
-            return List.of();
-        }
         try {
             return definition.get("secrets").fields().values().stream()
                     .map(secret -> secret.get("source").text(""))

@@ -6,7 +6,6 @@ import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.UiLinks;
-import io.slipway.cli.definition.Kind;
 import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
@@ -15,21 +14,17 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Deployment;
 import io.slipway.client.Master;
 import io.slipway.client.Release;
+import io.slipway.client.ReleasePlan;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
-import io.slipway.compose.group.Translation;
 import io.slipway.runtime.text.EscapedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs one release and reports its progress. Used once. */
@@ -87,62 +82,8 @@ final class ReleaseRunner {
         this.watch = outageRetry.retry(() -> new ReleaseWatcher(context, client, log, request.desired.ids()));
         this.url = publicUrl(url.split(",", 2)[0].strip()).replaceAll("/+$", "");
         watch.last().apps().forEach(app -> before.put(app.id(), app));
-        this.desired = withBuildInfo(request.desired.keepingInstances(before));
-    }
-
-    /** With steps, or from a Compose file, apps that would change only by the labels of the build keep theirs. */
-    private Specification withBuildInfo(Specification given) {
-        Map<String, String> labels = request.buildInfo.labels();
-        boolean rolling = request.policy.strategy().equals("rolling");
-        boolean composed = given.apps().stream()
-                .noneMatch(app -> app.at("labels", Translation.SERVICE_LABEL).isMissing());
-        if (!composed && (given.apps().size() == 1 || rolling)) {
-            return given.withLabels(labels);
-        }
-        Function<String, Map<String, String>> present = id -> Optional.ofNullable(before.get(id))
-                .map(app -> BuildInfo.of(app.labels()).labels())
-                .orElse(labels);
-        Set<String> restarted = outageRetry
-                .retry(() -> plan(given.withLabels(present).apps()))
-                .stream()
-                .flatMap(List::stream)
-                .filter(action -> action.action().startsWith("Restart"))
-                .map(action -> action.app())
-                .collect(Collectors.toSet());
-        if (composed && !rolling) {
-            given.apps().stream()
-                    .filter(app -> restarted.contains(app.get("id").text("")))
-                    .forEach(ReleaseRunner::requireOverlap);
-        }
-        if (!composed
-                && restarted.isEmpty()
-                && given.ids().stream().map(present).noneMatch(labels::equals)) {
-            // Only the labels tell this build from the last, as with a tag that moves.
-            return given.withLabels(
-                    id -> hasVolumes(Objects.requireNonNull(before.get(id))) ? present.apply(id) : labels);
-        }
-        return given.withLabels(id -> restarted.contains(id) ? labels : present.apply(id));
-    }
-
-    private List<List<Deployment.Action>> plan(List<Json> definitions) {
-        return definitions.stream().map(App::new).anyMatch(App::isPod)
-                ? client.releases().plan(definitions)
-                : client.apps().plan(definitions);
-    }
-
-    private static void requireOverlap(Json service) {
-        if (service.at("upgradeStrategy", "minimumHealthCapacity").decimal(1) == 0) {
-            throw CommandException.usage(service.get("id").text("")
-                    + " has to stop before its new version starts, as it writes to a mounted folder"
-                    + " or holds a port of its host. Use --strategy rolling, or mount the folder with :ro."
-                    + " If two versions may write at once, give it 'deploy: {update_config: {order: start-first}}'.");
-        }
-    }
-
-    private static boolean hasVolumes(App app) {
-        return (app.isPod() ? app.json() : app.json().get("container"))
-                .get("volumes").items().stream()
-                        .anyMatch(volume -> volume.get("persistent").isObject());
+        this.desired =
+                new BuildLabels(client, request, before, outageRetry).added(request.desired.keepingInstances(before));
     }
 
     /** A build on an agent of the cluster uses the agent's local port; links need the URL of the leading master. */
@@ -164,31 +105,33 @@ final class ReleaseRunner {
 
     /** Shows what would change, without changing anything. */
     void dryRun() {
-        client.releases().checkJobs(desired.apps(), request.policy, outageRetry::hasTimeLeft);
-        List<String> steps = plan(desired.apps()).stream()
-                .map(step -> String.join(
-                        ", ",
-                        step.stream()
-                                .map(action -> action.action() + " " + action.app())
-                                .toList()))
-                .toList();
+        ReleasePlan plan = client.releases().preview(desired.apps(), request.policy, outageRetry::hasTimeLeft);
+        ReleaseDiff diff = new ReleaseDiff(plan, before);
+        List<String> steps = new Deployment(plan.json())
+                .steps().stream()
+                        .map(step -> String.join(
+                                ", ",
+                                step.stream()
+                                        .map(action -> action.action() + " " + action.app())
+                                        .toList()))
+                        .toList();
         Optional<Capacity.Forecast> forecast = forecast();
         if (request.json) {
             context.terminal()
                     .json(Json.object()
                             .with("apps", Json.texts(desired.ids()))
-                            .with("differences", Json.texts(differences()))
+                            .with("differences", Json.texts(differences(diff)))
                             .with("files", Json.texts(fileDifferences()))
                             .with("steps", Json.texts(steps))
                             .with(
                                     "placement",
                                     forecast.map(Capacity.Forecast::json).orElse(Json.NULL))
-                            .with("warnings", Json.texts(warnings())));
+                            .with("warnings", Json.texts(warnings(diff))));
             return;
         }
-        differences().forEach(line -> context.terminal().line(EscapedText.line(line)));
+        differences(diff).forEach(line -> context.terminal().line(EscapedText.line(line)));
         fileDifferences().forEach(context.terminal()::line);
-        warnings().forEach(context.terminal()::line);
+        warnings(diff).forEach(context.terminal()::line);
         for (int i = 0; i < steps.size(); i++) {
             context.terminal().line("step " + (i + 1) + ": " + steps.get(i));
         }
@@ -215,8 +158,7 @@ final class ReleaseRunner {
         if (!request.buildInfo.describe().isEmpty()) {
             log.detail(request.buildInfo.describe());
         }
-        differences().forEach(log::detail);
-        warnings().forEach(log::detail);
+
         ClusterRelease release = new ClusterRelease(client);
         ShutdownAction interruption = new ShutdownAction(() -> log.line(interrupted(release)));
         try {
@@ -227,11 +169,14 @@ final class ReleaseRunner {
                 abortOthers();
             }
             Release started = release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);
+            ReleaseDiff diff = new ReleaseDiff(new ReleasePlan(started.json()), before);
+            differences(diff).forEach(log::detail);
+            warnings(diff).forEach(log::detail);
             log.line("started deployment " + started.deployments().get(0));
             log.line("in a browser: " + UiLinks.release(url, started.id()));
             Release now = watch.await(started, request.policy.timeout(), request.untilHold);
             if (!interruption.isTriggered()) { // otherwise the interrupt has changed the apps and reports the result
-                end(release, now);
+                end(release, now, diff);
             }
         } finally {
             interruption.close();
@@ -254,12 +199,14 @@ final class ReleaseRunner {
     }
 
     /** One line for each probable mistake in the definitions. */
-    private List<String> warnings() {
-        return desired.apps().stream()
+    private List<String> warnings(ReleaseDiff diff) {
+        Stream<String> ofApps = desired.apps().stream()
                 .flatMap(app -> Stream.concat(
                                 DefinitionWarnings.on(app, request.policy.minRunning()).stream(),
-                                OutdatedSecrets.warnings(client, present(app), app).stream())
-                        .map(text -> "warning: " + app.get("id").text("") + ": " + text))
+                                diff.keepsTasks(app) ? OutdatedSecrets.warnings(client, app).stream() : Stream.empty())
+                        .map(text -> app.get("id").text("") + ": " + text));
+        return Stream.concat(ofApps, diff.plan().warnings().stream().map(EscapedText::line))
+                .map(text -> "warning: " + text)
                 .toList();
     }
 
@@ -272,7 +219,7 @@ final class ReleaseRunner {
         }
     }
 
-    private void end(ClusterRelease release, Release now) {
+    private void end(ClusterRelease release, Release now, ReleaseDiff diff) {
         if (now.state().equals(Release.LIVE)) {
             log.line("live: " + watch.summary());
             AppReport report = new AppReport(client, context.clock().now());
@@ -280,12 +227,12 @@ final class ReleaseRunner {
                     .filter(app -> app.json().get("coverage").isObject())
                     .flatMap(app -> outageRetry.retry(() -> report.passedOver(app.id(), app.behind())).stream())
                     .forEach(line -> log.detail("warning: " + line));
-            reportLive();
+            reportLive(now, diff);
             return;
         }
         if (request.untilHold && now.isHeld()) {
             if (request.json) {
-                context.terminal().json(result("held").with("release", now.id()));
+                context.terminal().json(result(now, "held").with("release", now.id()));
             }
             throw ReleaseProgress.held(now);
         }
@@ -293,6 +240,10 @@ final class ReleaseRunner {
         String reason =
                 reason(now.problem(), now.stage().isPresent() || !now.jobs().isEmpty());
         log.line("failed: " + reason);
+        now.problem()
+                .map(Release.Problem::message)
+                .filter(message -> !message.equals(reason))
+                .ifPresent(message -> log.detail("the cluster reports: " + message));
         List<FailureReport.FailedTask> failedTasks =
                 new FailureReport(client).failedTasks(watch.failures(), watch.previous());
         failedTasks.forEach(this::report);
@@ -304,7 +255,7 @@ final class ReleaseRunner {
                         desired.id() + " was not released: " + reason + ".\n" + release.describe(now) + ".");
         if (request.json) {
             context.terminal()
-                    .json(result(outcome(failure.exitCode()))
+                    .json(result(now, outcome(failure.exitCode()))
                             .with("why", reason)
                             .with(
                                     "culprits",
@@ -349,22 +300,11 @@ final class ReleaseRunner {
     }
 
     /** One line for each app with its changes. */
-    private List<String> differences() {
-        List<String> lines = new ArrayList<>();
-        for (Json app : desired.apps()) {
-            String id = app.get("id").text("");
-            App present = before.get(id);
-            if (present == null) {
-                lines.add(id + " is new");
-            } else {
-                Map<String, Json> effective = new LinkedHashMap<>(app.fields());
-                effective.keySet().retainAll(Kind.of(app).shape().fields().keySet());
-                List<String> changes = DefinitionDiff.to(present.json(), Json.object(effective));
-                lines.add(id + ": " + (changes.isEmpty() ? "no changes" : String.join("; ", changes)));
-            }
-        }
-        request.policy.jobs().forEach(job -> lines.add(JobSpecification.describe(job)));
-        return lines;
+    private List<String> differences(ReleaseDiff diff) {
+        return Stream.concat(
+                        desired.apps().stream().map(diff::line),
+                        request.policy.jobs().stream().map(JobSpecification::describe))
+                .toList();
     }
 
     /** Only for dry runs, because many people can read a build log. */
@@ -381,20 +321,25 @@ final class ReleaseRunner {
         return present == null ? Json.MISSING : present.json();
     }
 
-    private void reportLive() {
+    private void reportLive(Release release, ReleaseDiff diff) {
         if (request.json) {
-            context.terminal().json(result("live"));
+            context.terminal().json(result(release, "live"));
             return;
         }
         Duration took = log.elapsed();
         for (App app : watch.last().apps()) {
             App old = before.get(app.id());
-            boolean same = old != null && old.version().equals(app.version());
+            boolean same = diff.isUnchanged(app);
+            List<String> urls = release.urls(app.id()).stream()
+                    .map(one -> "  url        " + EscapedText.line(one))
+                    .toList();
             if (same && watch.last().apps().size() > 1) {
                 context.terminal().line(app.id() + " is unchanged.");
+                urls.forEach(context.terminal()::line);
                 continue;
             }
             context.terminal().line("Released " + app.id() + " in " + Format.duration(took) + ".");
+            urls.forEach(context.terminal()::line);
             context.terminal().line("  version    " + address(app));
             if (old != null && !same) {
                 context.terminal()
@@ -413,7 +358,7 @@ final class ReleaseRunner {
         return exitCode == ROLLED_BACK ? "rolled-back" : exitCode == TIMED_OUT ? "timed-out" : "failed";
     }
 
-    private Json result(String outcome) {
+    private Json result(Release release, String outcome) {
         List<Json> apps = new ArrayList<>();
         for (App app : watch.last().apps()) {
             App old = before.get(app.id());
@@ -421,6 +366,7 @@ final class ReleaseRunner {
                     .with("id", app.id())
                     .with("version", app.version())
                     .with("url", address(app))
+                    .with("urls", Json.texts(release.urls(app.id())))
                     .with("before", old == null ? Json.NULL : Json.of(old.version())));
         }
         return Json.object()

@@ -2,9 +2,13 @@ package io.slipway.cli.deploy;
 
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.ReleaseLabels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The versions of an app, newest first. Pure.
@@ -19,9 +23,35 @@ record VersionHistory(List<Json> versions) {
 
     /** The changes from the previous version to the one at {@code index}; empty for the oldest known version. */
     List<String> changes(int index) {
-        return index + 1 < versions.size()
-                ? DefinitionDiff.between(versions.get(index + 1), versions.get(index))
-                : List.of();
+        if (index + 1 >= versions.size()) {
+            return List.of();
+        }
+        List<String> changes = new ArrayList<>(DefinitionDiff.between(versions.get(index + 1), versions.get(index)));
+        Map<String, String> earlier = digests(index + 1);
+        digests(index).forEach((image, digest) -> {
+            if (!digest.equals(earlier.getOrDefault(image, digest))) {
+                changes.add("image " + image + " is now sha256:" + BuildInfo.shortened(digest.replace("sha256:", "")));
+            }
+        });
+        return changes;
+    }
+
+    private Map<String, String> digests(int index) {
+        return ReleaseLabels.digests(
+                versions.get(index).at("labels", ReleaseLabels.IMAGES).text(""));
+    }
+
+    /**
+     * The build that has made a version. A manual change inherits the labels of the version before it, and has none.
+     *
+     * @param released the versions that are known to come from a release
+     */
+    BuildInfo build(int index, Set<String> released) {
+        App version = new App(versions.get(index));
+        BuildInfo own = BuildInfo.of(version.labels());
+        boolean inherited =
+                index + 1 < versions.size() && own.equals(BuildInfo.of(new App(versions.get(index + 1)).labels()));
+        return inherited && !released.contains(version.version()) ? BuildInfo.of(Map.of()) : own;
     }
 
     /** The changed lines of config files, from the previous version to the one at {@code index}. */
@@ -40,7 +70,9 @@ record VersionHistory(List<Json> versions) {
     Optional<Json> rollbackTarget() {
         int first = 0;
         for (int i = 1; i < versions.size(); i++) {
-            if (isSame(versions.get(0), versions.get(i))) {
+            if (isSame(versions.get(0), versions.get(i))
+                    || isSame(versions.get(first), versions.get(i))
+                    || isRelabelled(versions.get(first), versions.get(i))) {
                 first = i;
             }
         }
@@ -50,6 +82,22 @@ record VersionHistory(List<Json> versions) {
     /** Whether two versions are the same except for the number of instances. */
     private static boolean isSame(Json one, Json other) {
         return content(one).equals(content(other));
+    }
+
+    /** Whether two versions have had the same tasks, and differ only by the build that has released them. */
+    private static boolean isRelabelled(Json one, Json other) {
+        String configured = ReleaseState.configuredAt(new App(one));
+        // The versions of a pod do not say when it was configured.
+        Set<String> ignored =
+                configured.isEmpty() ? Set.of(ReleaseLabels.COMMIT, ReleaseLabels.BUILD) : ReleaseLabels.OF_BUILD;
+        return configured.equals(ReleaseState.configuredAt(new App(other)))
+                && isSame(without(ignored, one), without(ignored, other));
+    }
+
+    private static Json without(Set<String> labels, Json version) {
+        Map<String, Json> rest = new TreeMap<>(version.get("labels").fields());
+        rest.keySet().removeAll(labels);
+        return version.with("labels", Json.object(rest));
     }
 
     private static Json content(Json version) {

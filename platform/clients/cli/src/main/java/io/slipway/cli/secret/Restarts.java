@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /** Restarts the apps and pods that use a secret, and has the options for that. */
@@ -67,9 +68,15 @@ final class Restarts {
      * @throws CommandException if one was refused, after all others have been started
      */
     List<String> run(Context context, SlipwayClient client, String path) {
+        return run(context, client, path, user -> true);
+    }
+
+    /** Restarts only some of the users. */
+    List<String> run(Context context, SlipwayClient client, String path, Predicate<Secret.User> which) {
         Map<String, Change> started = new LinkedHashMap<>();
         List<String> refused = new ArrayList<>();
-        for (Secret.User user : SecretShow.get(client, path).users()) {
+        for (Secret.User user :
+                SecretShow.get(client, path).users().stream().filter(which).toList()) {
             try {
                 if (user.id().isEmpty() && !user.kind().equals("job")) {
                     refused.add("a hidden " + user.kind() + ": ask an operator");

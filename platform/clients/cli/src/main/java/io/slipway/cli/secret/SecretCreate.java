@@ -4,6 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
+import io.slipway.client.Secret;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.id.Ids;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,34 +73,67 @@ final class SecretCreate extends ApiCommand {
             throw CommandException.usage("--generate and --value-file cannot be used together");
         }
         restarts.check(restart);
-        boolean made = put(value());
+        Outcome outcome = put(value());
+        boolean made = outcome == Outcome.CREATED;
         if (!json()) {
             terminal()
-                    .line("Secret " + path + (made ? " was created." : " has a new value.")
+                    .line("Secret " + path + outcome.words
                             + (generate ? " 'slipway secret get " + path + "' shows the value." : ""));
         }
-        List<String> restarted =
-                made && !restart ? List.of() : restarts.afterChange(context(), client(), path, restart);
+        List<String> restarted = made && !restart
+                ? List.of()
+                : outcome == Outcome.UNCHANGED && restart
+                        ? restarts.run(context(), client(), path, user -> user.outdated() > 0)
+                        : restarts.afterChange(context(), client(), path, restart);
         if (json()) {
             terminal()
                     .json(Json.object()
                             .with("path", path)
                             .with("replaced", !made)
+                            .with("changed", outcome != Outcome.UNCHANGED)
                             .with("restarted", Json.texts(restarted)));
         }
     }
 
-    /** Returns true if the secret is new. */
-    private boolean put(String value) {
+    private enum Outcome {
+        CREATED(" was created."),
+        CHANGED(" has a new value."),
+        UNCHANGED(" is unchanged.");
+
+        final String words;
+
+        Outcome(String words) {
+            this.words = words;
+        }
+    }
+
+    private Outcome put(String value) {
         try {
             client().secrets().create(path, value);
-            return true;
+            return Outcome.CREATED;
         } catch (ClientException e) {
             if (e.status() != 409 || !replace) {
                 throw e;
             }
-            client().secrets().change(path, value);
-            return false;
+        }
+        Optional<Secret.Version> before = version();
+        // Only a secret from before there were versions has to be read.
+        boolean dated = before.filter(version -> !version.created().isEmpty()).isPresent();
+        boolean equal = !dated && client().secrets().find(path).equals(Optional.of(value));
+        client().secrets().change(path, value);
+        return equal || (dated && before.equals(version())) ? Outcome.UNCHANGED : Outcome.CHANGED;
+    }
+
+    private Optional<Secret.Version> version() {
+        try {
+            return client().secrets()
+                    .describe(path)
+                    .flatMap(secret -> secret.versions().stream().findFirst());
+        } catch (ClientException e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.json.Json;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class VersionHistoryTest {
@@ -43,5 +45,33 @@ class VersionHistoryTest {
     @Test
     void rollbackSkipsTheAbandonedVersion() {
         assertThat(target("a", "b", "a")).isEqualTo("none");
+    }
+
+    private static Json built(String version, String configured, String commit, String digest) {
+        return Json.object()
+                .with("version", version)
+                .with("versionInfo", Json.object().with("lastConfigChangeAt", configured))
+                .with(
+                        "labels",
+                        Json.object()
+                                .with("SLIPWAY_GIT_COMMIT", commit)
+                                .with("SLIPWAY_RELEASE_IMAGES", "api@sha256:" + digest));
+    }
+
+    @Test
+    void aRollbackSkipsIdleBuildsButNotAMovedTag() {
+        VersionHistory history = new VersionHistory(
+                List.of(built("3", "2", "b", "22"), built("2", "2", "a", "22"), built("1", "1", "a", "11")));
+        assertThat(history.rollbackTarget()).contains(history.versions().get(2));
+        assertThat(history.changes(1)).containsExactly("image api is now sha256:22");
+    }
+
+    @Test
+    void aManualChangeHasNoCommit() {
+        VersionHistory history =
+                new VersionHistory(List.of(built("2", "2", "a", "11").with("mem", 80), built("1", "1", "a", "11")));
+        assertThat(history.build(0, Set.of()).commit()).isEmpty();
+        assertThat(history.build(0, Set.of("2")).commit()).contains("a");
+        assertThat(history.build(1, Set.of()).commit()).contains("a");
     }
 }

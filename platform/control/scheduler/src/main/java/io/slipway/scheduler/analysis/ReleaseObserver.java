@@ -10,6 +10,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
 import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.hosts.Edges;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Observation;
 import io.slipway.scheduler.release.Release;
@@ -17,6 +18,7 @@ import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.state.SchedulerCore;
+import io.slipway.scheduler.warmup.Warmups;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,12 +33,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what the blue-green and canary releases decide on. On the loop. */
+/** Collects what releases decide on. On the loop. */
 public final class ReleaseObserver {
     private final SchedulerCore core;
     private final EndpointFeed feed;
     private final Proxies proxies;
     private final JobObserver jobs;
+    private final Warmups warmups;
+    private final RouteObserver routes;
     private final Supplier<Probes> probes;
     private Map<Key, Analysis> analyses = Map.of();
 
@@ -45,12 +49,15 @@ public final class ReleaseObserver {
     /** Asks {@code proxies} about the tasks of divided apps. */
     public ReleaseObserver(
             SchedulerCore core,
+            Warmups warmups,
             EndpointFeed feed,
             Proxies proxies,
             Supplier<Probes> probes,
             Supplier<@Nullable JobRunner> runner) {
         this.core = core;
         this.feed = feed;
+        this.warmups = warmups;
+        this.routes = new RouteObserver(core, proxies);
         this.proxies = proxies;
         this.probes = probes;
         this.jobs = new JobObserver(runner);
@@ -65,6 +72,7 @@ public final class ReleaseObserver {
     public void close() {
         proxies.watch("releases", List.of());
         proxies.watch("rolling", List.of());
+        routes.close();
     }
 
     /**
@@ -73,6 +81,8 @@ public final class ReleaseObserver {
      * @param published the releases that the endpoint feed shows
      */
     public Map<String, Observation> observe(List<Release> published, Instant now) {
+        Edges edges = new Edges(core.root(), proxies.edges());
+        warmups.advance(edges, now);
         List<Release> staged = core.releases().active().stream()
                 .filter(release -> release.status().isStaged())
                 .toList();
@@ -92,6 +102,14 @@ public final class ReleaseObserver {
                     release.id(), observe(release, shown, new Analysis.Sources(proxies, probes.get(), now), used));
         }
         analyses = used;
+        List<Release> deploying = core.releases().active().stream()
+                .filter(release -> observations.containsKey(release.id()))
+                .toList();
+        Map<String, String> unrouted = routes.observe(deploying, edges, now);
+        for (Release release : deploying) {
+            Optional<String> why = warmups.lack(release).or(() -> Optional.ofNullable(unrouted.get(release.id())));
+            observations.computeIfPresent(release.id(), (id, seen) -> seen.withUnreachable(why));
+        }
         return observations;
     }
 
@@ -127,7 +145,10 @@ public final class ReleaseObserver {
     }
 
     private Optional<String> refusal(Release release) {
-        return balanced(release)
+        Stream<RunSpec> withHosts = release.plan().apps().keySet().stream()
+                .flatMap(id -> core.runSpec(id).stream())
+                .filter(app -> !Edges.checked(app).isEmpty());
+        return Stream.concat(balanced(release), withHosts)
                 .flatMap(app -> proxies.refusal(app.id(), app.versionInfo().lastConfigChangeAt()).stream())
                 .findFirst();
     }
@@ -145,7 +166,7 @@ public final class ReleaseObserver {
         Set<String> behind = new TreeSet<>(shown ? Set.of() : Set.of("the leading master"));
         List<Stage.Result> results = new ArrayList<>();
         splits.forEach((id, split) -> core.runSpec(id).ifPresent(app -> {
-            List<Instance> fresh = serving(app, split::isNew);
+            List<Instance> fresh = serving(app, instance -> split.isNew(instance) && warmups.accepts(app, instance));
             List<Instance> old = serving(split.old(), instance -> !split.isNew(instance));
             Instant since =
                     fresh.stream().map(Instance::since).max(Instant::compareTo).orElse(Instant.EPOCH);

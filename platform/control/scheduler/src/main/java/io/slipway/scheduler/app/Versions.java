@@ -1,5 +1,6 @@
 package io.slipway.scheduler.app;
 
+import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.VersionInfo;
@@ -19,6 +20,8 @@ public final class Versions {
     public enum Change {
         /** No difference. */
         NONE,
+        /** Only the {@link ReleaseLabels} differ. */
+        ORIGIN,
         /** Only the number of instances differs, how it is autoscaled, or its disruption budget. */
         SCALING,
         /** What its tasks run differs. */
@@ -27,12 +30,15 @@ public final class Versions {
 
     /** Compares two definitions; {@code before} is null for a new app. */
     public static Change between(@Nullable RunSpec before, RunSpec after) {
-        if (before == null || !before.hasSameConfigAs(after)) {
+        if (before == null || !ReleaseLabels.haveSameTasks(before, after)) {
             return Change.CONFIG;
         }
         boolean samePolicy = Objects.equals(before.autoscale(), after.autoscale())
                 && before.scheduling().equals(after.scheduling());
-        return samePolicy && before.instances() == after.instances() ? Change.NONE : Change.SCALING;
+        if (!samePolicy || before.instances() != after.instances()) {
+            return Change.SCALING;
+        }
+        return before.labels().equals(after.labels()) ? Change.NONE : Change.ORIGIN;
     }
 
     /** Returns {@code after} with its change times; unchanged parts keep the times of {@code before}. */
@@ -40,6 +46,7 @@ public final class Versions {
         Instant named = nameSince(before, after, now);
         return switch (between(before, after)) {
             case NONE -> Objects.requireNonNull(before);
+            case ORIGIN -> made(after, now, Objects.requireNonNull(before).versionInfo());
             case SCALING ->
                 made(
                         after,

@@ -79,7 +79,7 @@ public final class Planner {
             RunSpec wanted = deployment.after().get(app);
             boolean untouched = wanted == null
                     ? present.isEmpty()
-                    : present.filter(wanted::equals).isPresent();
+                    : present.filter(one -> isUntouched(wanted, one)).isPresent();
             RunSpec earlier = deployment.before().get(app);
             if (untouched && earlier == null) {
                 reverted = reverted.withoutRunSpec(app, now);
@@ -89,6 +89,13 @@ public final class Planner {
             }
         }
         return withoutGroups(deployment, reverted, now);
+    }
+
+    /** A later build that has changed nothing but its labels does not count. */
+    private static boolean isUntouched(RunSpec wanted, RunSpec present) {
+        return wanted.equals(present)
+                || (wanted.versionInfo().equals(present.versionInfo())
+                        && Versions.between(wanted, present) == Versions.Change.ORIGIN);
     }
 
     /** Whether a deployment only scales autoscaled apps. Another change may replace it: it can start at any time. */
@@ -141,7 +148,7 @@ public final class Planner {
     }
 
     private static Optional<ActionType> action(@Nullable RunSpec before, RunSpec after) {
-        if (before == null || after.instances() == 0) {
+        if (before == null || (after.instances() == 0 && !isUntouched(before, after))) {
             return Optional.of(ActionType.ScaleApplication);
         }
         boolean restarted = !before.versionInfo()

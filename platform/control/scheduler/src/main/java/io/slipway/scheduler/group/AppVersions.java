@@ -62,10 +62,11 @@ final class AppVersions {
         }
         newer.add(0, app);
         if (newer.size() > MAX) {
-            forget(newer.remove(leastUseful(newer, AppVersions::isAutoscaling)));
+            forget(newer.remove(leastUseful(newer, (old, next) -> isAutoscaling(old, next) || isIdleBuild(old, next))));
         }
         while (filesSize(newer) > FILES_MAX) {
-            forget(newer.remove(leastUseful(newer, RunSpec::hasSameConfigAs)));
+            forget(newer.remove(
+                    leastUseful(newer, (old, next) -> old.hasSameConfigAs(next) || isIdleBuild(old, next))));
         }
         lists = lists.with(app.id(), List.copyOf(newer));
         while (size > SIZE_MAX) {
@@ -84,6 +85,12 @@ final class AppVersions {
             }
         }
         return newestFirst.size() - 1;
+    }
+
+    /** Whether neither version has replaced a task, and the next one only names another build. */
+    private static boolean isIdleBuild(RunSpec old, RunSpec next) {
+        return old.versionInfo().equals(next.versionInfo())
+                && !old.version().equals(old.versionInfo().lastConfigChangeAt());
     }
 
     private static boolean isAutoscaling(RunSpec old, RunSpec next) {

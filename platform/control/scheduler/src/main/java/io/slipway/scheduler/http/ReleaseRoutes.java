@@ -16,6 +16,7 @@ import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.Steering;
+import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +44,7 @@ final class ReleaseRoutes {
                     .by(Call.to(ReleaseRoutes::create)),
             Call.reading("getRelease", ONE, "Returns a release.")
                     .returns(200, ReleaseView.class)
-                    .by(Call.to((api, call) -> AppRoutes.done(answer(call.seen(api.scheduler), 200, id(call))))),
+                    .by(Call.to((api, call) -> AppRoutes.done(api.answer(call.seen(api.scheduler), 200, id(call))))),
             Route.of("abortRelease", "POST", ONE + "/abort", Need.CHANGE, "Stops a release and rolls it back.")
                     .about(RELEASE)
                     .query(Parameter.flag("rollback", "With false, all instances stay as they are."))
@@ -72,7 +73,8 @@ final class ReleaseRoutes {
     private record Listing(List<ReleaseView> releases) {}
 
     /** The answer to a dry run. */
-    private record Plan(boolean runsJobs, @Tree("[object]") JsonNode steps) {}
+    private record Plan(
+            boolean runsJobs, @Tree("[object]") JsonNode steps, List<ChangeView> changes, List<String> warnings) {}
 
     private final SchedulerApi scheduler;
 
@@ -101,11 +103,18 @@ final class ReleaseRoutes {
 
     private HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
         String id = started.release();
+        List<ChangeView> changes = ChangeView.of(started.changes());
         return id == null
                 ? json(
                         200,
-                        new Plan(true, DeploymentJson.steps(started.deployment().steps())))
-                : Answers.with(answer(201, id), "Location", RESOURCE + "/" + id);
+                        new Plan(true, DeploymentJson.steps(started.deployment().steps()), changes, started.warnings()))
+                : Answers.with(
+                        json(
+                                201,
+                                ReleaseView.of(
+                                        find(scheduler.snapshot(), id), scheduler::urls, changes, started.warnings())),
+                        "Location",
+                        RESOURCE + "/" + id);
     }
 
     private static String id(Call call) {
@@ -130,11 +139,14 @@ final class ReleaseRoutes {
         return answer(scheduler.snapshot(), status, id);
     }
 
-    private static HttpResponse.Full answer(Snapshot snapshot, int status, String id) {
+    private HttpResponse.Full answer(Snapshot snapshot, int status, String id) {
+        return json(status, ReleaseView.of(find(snapshot, id), scheduler::urls, List.of(), List.of()));
+    }
+
+    private static Release find(Snapshot snapshot, String id) {
         return snapshot.releases().stream()
                 .filter(release -> release.id().equals(id))
                 .findFirst()
-                .map(release -> json(status, ReleaseView.of(release)))
                 .orElseThrow(() -> ApiError.unknownRelease(id));
     }
 

@@ -3,6 +3,7 @@ package io.slipway.scheduler.http;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.paths.Tree;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.release.Release;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A release in the API. */
@@ -29,6 +31,8 @@ record ReleaseView(
         Optional<List<Job>> jobs,
         List<String> deployments,
         List<App> apps,
+        Optional<List<ChangeView>> changes,
+        Optional<List<String>> warnings,
         @JsonAnyGetter @Tree("ReleasePolicy") Map<String, JsonNode> policy) {
     record Problem(String kind, String message) {
         static Optional<Problem> of(ReleaseStatus.@Nullable Problem problem) {
@@ -56,9 +60,19 @@ record ReleaseView(
 
     record Job(String id, String run, String state, String since, String note) {}
 
-    record App(String id, String version, Optional<String> versionBefore) {}
+    record App(String id, String version, Optional<String> versionBefore, Optional<List<String>> urls) {}
+
+    private static <T> Optional<List<T>> unlessEmpty(List<T> list) {
+        return list.isEmpty() ? Optional.empty() : Optional.of(list);
+    }
 
     static ReleaseView of(Release release) {
+        return of(release, app -> List.of(), List.of(), List.of());
+    }
+
+    /** @param urls those of an app; only a live release shows them */
+    static ReleaseView of(
+            Release release, Function<PathId, List<String>> urls, List<ChangeView> changes, List<String> warnings) {
         ReleaseStatus status = release.status();
         List<Job> jobs = status.jobs().stream()
                 .map(job -> new Job(
@@ -74,7 +88,8 @@ record ReleaseView(
                 .forEach((id, change) -> apps.add(new App(
                         id.toString(),
                         Timestamps.format(change.version()),
-                        Optional.ofNullable(change.versionBefore()).map(Timestamps::format))));
+                        Optional.ofNullable(change.versionBefore()).map(Timestamps::format),
+                        unlessEmpty(status.state() == ReleaseStatus.State.LIVE ? urls.apply(id) : List.of()))));
         Map<String, JsonNode> policy = new LinkedHashMap<>();
         release.plan().policy().write().forEachEntry(policy::put);
         return new ReleaseView(
@@ -87,9 +102,11 @@ record ReleaseView(
                 Problem.of(status.problem()),
                 Problem.of(status.rollbackProblem()),
                 Optional.ofNullable(status.stage()).map(Progress::of),
-                jobs.isEmpty() ? Optional.empty() : Optional.of(jobs),
+                unlessEmpty(jobs),
                 List.copyOf(status.deployments()),
                 apps,
+                unlessEmpty(changes),
+                unlessEmpty(warnings),
                 policy);
     }
 }

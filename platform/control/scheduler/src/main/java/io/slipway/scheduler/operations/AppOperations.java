@@ -5,7 +5,6 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.Group;
-import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
@@ -51,16 +50,9 @@ public final class AppOperations {
     }
 
     /** Starts the deployment of a release. */
-    Decision<Entry, Effect, SchedulerApi.Deployment> release(ReleaseRequest request, Options options) {
-        return deployer.deploy(treeOf(request), options, scopeOf(request.ids()));
-    }
-
-    /** What {@link #release} would change. */
-    GroupChanges changesOf(ReleaseRequest request, Options options) {
-        Group target = RestoredImages.of(core, treeOf(request), version).target();
-        Proposal proposal = Proposal.complete(core.trees().index(), target, version);
-        options.review().checkDryRun(core.root(), proposal.root());
-        return proposal.changes();
+    Decision<Entry, Effect, SchedulerApi.Deployment> release(
+            ReleaseRequest request, ReleaseTarget target, Options options) {
+        return deployer.deploy(target.tree(), options, scopeOf(request.ids()), changes -> target.pins());
     }
 
     private ChangeScope scopeOf(List<PathId> specs) {

@@ -3,6 +3,7 @@ package io.slipway.scheduler.operations;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
@@ -24,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +87,20 @@ public final class Deployer {
         });
     }
 
+    /** What a deployment of {@code target} would change. */
+    Proposal proposal(Group target) {
+        return Proposal.complete(
+                core.trees().index(), RestoredImages.of(core, target, version).target(), version);
+    }
+
     /** Starts a deployment that leads to {@code target}, or plans it for a dry run. */
     Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
+        return deploy(target, options, scope, changes -> RestoredImages.inherited(core, changes));
+    }
+
+    /** @param pins returns the records with the digests of the new versions */
+    Decision<Entry, Effect, SchedulerApi.Deployment> deploy(
+            Group target, Options options, ChangeScope scope, Function<GroupChanges, List<Entry>> pins) {
         RestoredImages restored =
                 RestoredImages.of(core, GroupScope.withEnforcedRoles(core.root(), target, version), version);
         Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
@@ -123,6 +137,7 @@ public final class Deployer {
         Answered answered = request == null ? null : new Answered(request, plan, scope.created());
         begin(proposal, plan, conflicts, options, answered);
         restored.records().forEach(builder::record);
+        pins.apply(proposal.changes()).forEach(builder::record);
         builder.publish(new ApiEvent.GroupChangeSuccess(scope.group(), version, builder.now()));
         return builder.decide(view(plan, scope.created(), remarks));
     }

@@ -4,13 +4,9 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
-import io.slipway.marathonapi.Group;
-import io.slipway.marathonapi.GroupChanges;
-import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseJob;
-import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
@@ -26,9 +22,7 @@ import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
-import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
 import io.slipway.scheduler.release.AppStatus;
-import io.slipway.scheduler.release.JobPlanner;
 import io.slipway.scheduler.release.Observation;
 import io.slipway.scheduler.release.PlannedJob;
 import io.slipway.scheduler.release.Release;
@@ -51,10 +45,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, aborts and advances releases, by the rules of {@link ReleaseMachine}. Each object makes one decision about
+ * Aborts, steers and advances releases, by the rules of {@link ReleaseMachine}. Each object makes one decision about
  * one release.
  */
 public final class Releases {
@@ -75,61 +68,6 @@ public final class Releases {
         this.core = builder.core();
         this.builder = builder;
         this.ids = ids;
-    }
-
-    /** Starts a release. A repeated request gets the first answer again. */
-    public Decision<Entry, Effect, StartedRelease> begin(
-            ReleaseRequest request, Options options, @Nullable JobRunner runner) {
-        Deployer deployer = new Deployer(builder, ids);
-        AppOperations operations = new AppOperations(deployer);
-        Optional<Decision<Entry, Effect, SchedulerApi.Deployment>> answered = deployer.answered(options);
-        if (answered.isPresent()) {
-            return Decision.reply(repeated(answered.get().reply()));
-        }
-        if (core.releases().active().size() >= ACTIVE_MAX) {
-            throw new ApiError(
-                    403, ACTIVE_MAX + " releases are active, which is the limit. Wait for one to end, or abort it.");
-        }
-        GroupChanges changes = operations.changesOf(request, options);
-        if (!options.dryRun() || !options.force()) {
-            StagedRequests.apps(request, changes).forEach(app -> StagedRequests.refuseDuringRelease(app, core));
-        }
-        ReleasePolicy policy = StagedRequests.checked(request, changes, core);
-        StagedRequests.enteredUnchanged(policy, changes).forEach(options.review()::checkCommandIn);
-        List<PathId> apps = StagedRequests.apps(request, changes);
-        List<PlannedJob> jobs = List.of();
-        if (!request.jobs().isEmpty()) {
-            Group root = operations.treeOf(request);
-            ReleaseJobs.checkSources(request.jobs(), root, options);
-            jobs = JobPlanner.plan(request.jobs(), root, apps, policy.timeout());
-            ReleaseJobs.check(jobs, core, options, runner);
-        }
-        SchedulerApi.Deployment deployment =
-                StagedRequests.warned(operations.release(request, options).reply(), policy, changes);
-        String deploymentId = deployment.id();
-        if (deploymentId == null) {
-            return Decision.reply(new StartedRelease(null, deployment));
-        }
-        String id = ids.uuid().toString();
-
-        List<PathId> pods = request.pods().stream()
-                .map(PodDefinition::id)
-                .filter(apps::contains)
-                .toList();
-        builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version(), jobs, pods));
-        builder.publish(new ApiEvent.ReleaseChanged(id, State.DEPLOYING.text(), false, apps, null, builder.now()));
-        return builder.decide(new StartedRelease(id, deployment));
-    }
-
-    private StartedRelease repeated(SchedulerApi.Deployment deployment) {
-        String id = String.valueOf(deployment.id());
-        Release release = core.releases()
-                .startedBy(id)
-                .orElseThrow(() -> new ApiError(
-                        410,
-                        "The release that this Idempotency-Key began with deployment " + id
-                                + " ended some time ago and is no longer stored."));
-        return new StartedRelease(release.id(), deployment);
     }
 
     /** @throws ApiError 404 if there is no such release, 409 if it has ended or is already being rolled back */
@@ -205,11 +143,11 @@ public final class Releases {
     }
 
     /**
-     * Starts a new release of the same versions, with the same policy.
+     * Returns the request for a new release of the same versions, with the same policy.
      *
      * @throws ApiError 409 unless the release has ended without success, 410 if a version is no longer stored
      */
-    public Decision<Entry, Effect, StartedRelease> retry(String id, Options options, @Nullable JobRunner runner) {
+    public ReleaseRequest again(String id, Options options) {
         Release release = core.releases().get(id).orElseThrow(() -> ApiError.unknownRelease(id));
         options.review().checkEnding(release.plan().apps().keySet());
         State state = release.status().state();
@@ -235,7 +173,7 @@ public final class Releases {
         });
         List<ReleaseJob> jobs =
                 release.plan().jobs().stream().map(PlannedJob::again).toList();
-        return begin(new ReleaseRequest(apps, pods, release.plan().policy(), Map.of(), jobs), options, runner);
+        return new ReleaseRequest(apps, pods, release.plan().policy(), Map.of(), jobs);
     }
 
     /**

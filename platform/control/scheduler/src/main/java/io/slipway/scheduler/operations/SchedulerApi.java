@@ -127,6 +127,9 @@ public interface SchedulerApi {
     /** Starts a new release of the same versions as one that has failed. */
     CompletableFuture<StartedRelease> retryRelease(String id, Options options);
 
+    /** The URLs at which load balancers serve an app now. */
+    List<String> urls(PathId app);
+
     /** What a person can ask of a release with steps. */
     enum Steering {
         /** End the present step. */
@@ -215,8 +218,16 @@ public interface SchedulerApi {
      *
      * @param release its id; null for a dry run
      * @param deployment its first deployment
+     * @param changes one for each app of the request; empty in the answer to a repeated request
+     * @param warnings about its images and hosts
      */
-    record StartedRelease(@Nullable String release, Deployment deployment) {}
+    record StartedRelease(
+            @Nullable String release, Deployment deployment, List<ReleaseChange> changes, List<String> warnings) {
+        /** The answer to a repeated request. */
+        public StartedRelease(@Nullable String release, Deployment deployment) {
+            this(release, deployment, List.of(), List.of());
+        }
+    }
 
     /**
      * The killed tasks.

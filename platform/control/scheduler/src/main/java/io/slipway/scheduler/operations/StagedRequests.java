@@ -34,9 +34,11 @@ final class StagedRequests {
      * Returns the policy of a new release. It loses the usual check if no proxy counts the requests of its apps.
      *
      * @param changes what the request changes
+     * @param ignoresOthers whether running deployments are no obstacle, as in a forced dry run
      * @throws ApiError if the apps cannot be released in this way
      */
-    static ReleasePolicy checked(ReleaseRequest request, GroupChanges changes, SchedulerCore core) {
+    static ReleasePolicy checked(
+            ReleaseRequest request, GroupChanges changes, SchedulerCore core, boolean ignoresOthers) {
 
         Staging staging = request.policy().staging();
         List<RunSpec> present = changes.apps().stream()
@@ -68,7 +70,7 @@ final class StagedRequests {
                                 + " of that volume if the program allows it.");
             });
             core.deploymentOf(app.id())
-                    .filter(other -> !Planner.onlyAutoscales(other))
+                    .filter(other -> !ignoresOthers && !Planner.onlyAutoscales(other))
                     .ifPresent(other -> {
                         throw new ApiError(
                                 409,

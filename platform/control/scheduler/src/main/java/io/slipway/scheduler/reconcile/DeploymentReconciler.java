@@ -32,6 +32,7 @@ import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.moves.Departures;
 import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
+import io.slipway.scheduler.warmup.Warmups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,11 +62,13 @@ public final class DeploymentReconciler {
     private final Instant now;
     private final Instant connectedAt;
     private final Ids ids;
+    private final Warmups warmups;
 
     /** The apps of the current step of each deployment. */
     private final Map<String, Set<PathId>> actingOn = new HashMap<>();
 
-    private DeploymentReconciler(DecisionBuilder builder, Instant connectedAt, Ids ids) {
+    private DeploymentReconciler(DecisionBuilder builder, Instant connectedAt, Ids ids, Warmups warmups) {
+        this.warmups = warmups;
         this.core = builder.core();
         this.builder = builder;
         this.now = builder.now();
@@ -92,8 +95,9 @@ public final class DeploymentReconciler {
             Set<String> deployments,
             Predicate<PathId> rebalanced,
             Instant connectedAt,
-            Ids ids) {
-        DeploymentReconciler reconciler = new DeploymentReconciler(builder, connectedAt, ids);
+            Ids ids,
+            Warmups warmups) {
+        DeploymentReconciler reconciler = new DeploymentReconciler(builder, connectedAt, ids, warmups);
         Set<String> touched = new TreeSet<>(deployments);
         Left left = new Left(new TreeSet<>(), new TreeSet<>());
         for (PathId app : apps) {
@@ -481,7 +485,7 @@ public final class DeploymentReconciler {
         Set<InstanceId> serving = serving(app, old);
         // As in Marathon, only new instances must be ready: an old one may have a readiness check that is wrong.
         int healthy = healthy(app, old);
-        Set<InstanceId> freshServing = serving(app, fresh);
+        Set<InstanceId> freshServing = serving(app, warmups.settled(app, fresh));
         ReplaceRules rules = ReplaceRules.of(
                 app,
                 new ReplaceRules.Count(

@@ -12,9 +12,14 @@ import java.util.Optional;
  * @param behind the proxies that do not have the present weights yet
  * @param results of the checks, in this step
  * @param refusal why a load balancer leaves out the new version; also of a release without stages
+ * @param unreachable why requests do not reach the new instances, although they run; also without stages
  */
 public record Observation(
-        List<Versions> apps, List<String> behind, List<Stage.Result> results, Optional<String> refusal) {
+        List<Versions> apps,
+        List<String> behind,
+        List<Stage.Result> results,
+        Optional<String> refusal,
+        Optional<String> unreachable) {
     /** Of a release without stages. */
     public static final Observation NONE = new Observation(List.of(), List.of(), List.of(), Optional.empty());
 
@@ -31,6 +36,16 @@ public record Observation(
         apps = List.copyOf(apps);
         behind = List.copyOf(behind);
         results = List.copyOf(results);
+    }
+
+    /** Of instances that requests reach. */
+    public Observation(List<Versions> apps, List<String> behind, List<Stage.Result> results, Optional<String> refusal) {
+        this(apps, behind, results, refusal, Optional.empty());
+    }
+
+    /** Returns a copy with another {@link #unreachable}. */
+    public Observation withUnreachable(Optional<String> why) {
+        return new Observation(apps, behind, results, refusal, why);
     }
 
     /** Why the new version is not complete for this step; empty if it is. */

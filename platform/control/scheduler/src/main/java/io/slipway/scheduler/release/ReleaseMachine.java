@@ -15,7 +15,7 @@ import java.util.Optional;
  * <ul>
  *   <li>New to Deploying: the deployment of the new version has started.
  *   <li>Deploying to Live: the deployment has finished, and all instances run the new version and are healthy. Apps
- *       without health checks must run for a minimum time.
+ *       without health checks must run for a minimum time, and accept connections. Edge routes their hosts to them.
  *   <li>Deploying to RollingBack, or to Failed without automatic rollback: too many tasks of the new version failed,
  *       the deployment ended while tasks of the previous version still run, or the apps were not live in time.
  *       The same if a load balancer refuses the labels of the new version.
@@ -60,10 +60,10 @@ public final class ReleaseMachine {
         }
         Optional<Problem> problem =
                 overtaken.or(() -> failed).or(() -> stage == null ? incomplete(apps) : Optional.empty());
-        if (problem.isEmpty() && isLive(release, apps, now)) {
+        if (problem.isEmpty() && seen.unreachable().isEmpty() && isLive(release, apps, now)) {
             return Optional.of(status.succeeded(now));
         }
-        return problem.or(() -> late(release, apps, stage == null ? status.timedSince() : stage.since(), now))
+        return problem.or(() -> late(release, apps, seen, stage == null ? status.timedSince() : stage.since(), now))
                 .map(why -> stopped(release, why, now));
     }
 
@@ -140,7 +140,8 @@ public final class ReleaseMachine {
                                         now)));
     }
 
-    private static Optional<Problem> late(Release release, List<AppStatus> apps, Instant since, Instant now) {
+    private static Optional<Problem> late(
+            Release release, List<AppStatus> apps, Observation seen, Instant since, Instant now) {
         if (!since.plus(release.plan().policy().timeout()).isBefore(now) && !StoredTimes.isAhead(since, now)) {
             return Optional.empty();
         }
@@ -152,7 +153,9 @@ public final class ReleaseMachine {
                         : app.serving() + " of " + app.desired() + " instances of " + app.app() + " serve")
                 .orElse("its instances have not run for long enough");
         long seconds = release.plan().policy().timeout().toSeconds();
-        return Optional.of(new Problem(Problem.Kind.LATE, "it was not live after " + seconds + " s: " + lacks));
+        return Optional.of(new Problem(
+                Problem.Kind.LATE,
+                "it was not live after " + seconds + " s: " + seen.unreachable().orElse(lacks)));
     }
 
     private static String tasks(int count) {

@@ -401,4 +401,9 @@ final class FakeScheduler implements SchedulerApi {
     public void abdicate() {
         abdications++;
     }
+
+    @Override
+    public List<String> urls(PathId app) {
+        return List.of();
+    }
 }

@@ -1,0 +1,138 @@
+package io.slipway.scheduler.hosts;
+
+import io.slipway.endpoints.Proxies;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the hosts of a new release that would not lead to its apps, before anything is changed. Used once. */
+public final class HostCheck {
+    private static final int SHOWN_MAX = 20;
+    private static final Pattern MARATHON_LB = Pattern.compile("marathon[-_]lb");
+
+    private final Group before;
+    private final Group after;
+    private final List<PathId> released;
+    private final Edges edges;
+    private final Set<String> refusals = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    /** @param after the tree with the new versions */
+    public HostCheck(Group before, Group after, List<PathId> released, List<Proxies.EdgeReport> reports) {
+        this.before = before;
+        this.after = after;
+        this.released = released;
+        this.edges = new Edges(after, reports);
+    }
+
+    /**
+     * Returns the warnings; those of a dry run include why the release would be refused.
+     *
+     * @throws ApiError 422 if a host cannot lead to its app, unless it is a dry run
+     */
+    public List<String> warnings(ChangeReview review, boolean dryRun) {
+        List<HostRoute> routes = released.stream()
+                .flatMap(id -> after.runSpec(id).stream())
+                .flatMap(app -> Edges.checked(app).stream())
+                .toList();
+        if (routes.isEmpty()) {
+            return List.of();
+        }
+        Map<String, List<HostRoute>> had = claims(before);
+        Map<String, List<HostRoute>> wanted = claims(after);
+        Set<String> usedGroups = had.values().stream()
+                .flatMap(List::stream)
+                .flatMap(route -> route.groups().stream())
+                .collect(Collectors.toSet());
+        boolean otherBalancer = after.allApps().values().stream().anyMatch(HostCheck::isMarathonLb);
+        for (HostRoute route : routes) {
+            List<HostRoute> own = had.getOrDefault(route.claim(), List.of()).stream()
+                    .filter(old -> old.service().equals(route.service()))
+                    .toList();
+            edges.serving(route)
+                    .forEach(edge -> checkAt(edge, route, own, wanted.getOrDefault(route.claim(), List.of()), review));
+            if (edges.serving(route).isEmpty()
+                    && (!otherBalancer || route.groups().isEmpty())) {
+                unserved(
+                        route,
+                        route.groups().stream().anyMatch(usedGroups::contains)
+                                || own.stream().anyMatch(old -> old.groups().equals(route.groups())));
+            }
+        }
+        if (!dryRun && !refusals.isEmpty()) {
+            throw ApiError.unprocessable(String.join(
+                            "; ", refusals.stream().limit(SHOWN_MAX).toList())
+                    + ". Correct its labels. If this is intended, add the label " + Edges.CHECK.name() + "=false.");
+        }
+        return Stream.concat(refusals.stream().map(why -> why + "; the release would be refused"), warnings.stream())
+                .limit(SHOWN_MAX)
+                .toList();
+    }
+
+    private static Map<String, List<HostRoute>> claims(Group root) {
+        return root.allRunSpecs()
+                .filter(RunSpec::isBalanced)
+                .flatMap(app -> HostRoute.of(app).stream())
+                .collect(Collectors.groupingBy(HostRoute::claim));
+    }
+
+    private static boolean isMarathonLb(AppDefinition app) {
+        return Stream.concat(
+                        Stream.of(app.id().toString(), app.labels().getOrDefault("DCOS_PACKAGE_NAME", "")),
+                        app.images().stream())
+                .anyMatch(MARATHON_LB.asPredicate());
+    }
+
+    /** @param established whether its group is in use already, so that a load balancer outside may serve it */
+    private void unserved(HostRoute route, boolean established) {
+        String groups =
+                edges.all().stream().map(EdgeApp::group).distinct().sorted().collect(Collectors.joining(", "));
+        String why = route.groups().isEmpty()
+                ? "it has no label HAPROXY_GROUP"
+                : groups.isEmpty()
+                        ? "edge is not installed"
+                        : "its HAPROXY_GROUP is " + String.join(", ", route.groups()) + ", but edge serves " + groups;
+        boolean runs = edges.all().stream().anyMatch(edge -> !edge.reports().isEmpty());
+        (runs && !established ? refusals : warnings)
+                .add("no edge routes " + route.claim() + " to " + route.app() + ": " + why);
+    }
+
+    /** @param own the routes by which its service has asked for the host so far */
+    private void checkAt(
+            EdgeApp edge, HostRoute route, List<HostRoute> own, List<HostRoute> claimants, ChangeReview review) {
+        if (edge.reports().isEmpty()) {
+            warnings.add("no running edge has reported, so " + route.claim() + " may not lead to " + route.app());
+        }
+        if (own.stream().anyMatch(edge::serves) && !edge.denies(route)) {
+            return;
+        }
+        claimants.stream()
+                .filter(other -> edge.serves(other) && !other.service().equals(route.service()))
+                .min(Comparator.comparing(edge::denies))
+                .ifPresent(
+                        other -> (edge.reports().isEmpty() || edges.isHandedOver(route, released) ? warnings : refusals)
+                                .add(route.app() + " does not get " + route.claim() + " while "
+                                        + named(other.app(), review) + " has it"));
+    }
+
+    /** The apps of other teams may be hidden from the caller. */
+    private static String named(PathId app, ChangeReview review) {
+        try {
+            review.checkEnding(Set.of(app));
+            return app.toString();
+        } catch (ApiError e) {
+            return "another app";
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.slipway.scheduler.operations;
+
+import io.slipway.marathonapi.DataUse;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.ReleaseLabels;
+import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.template.TaskTemplate;
+import io.slipway.scheduler.app.Versions;
+import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.release.PlannedJob;
+import io.slipway.scheduler.state.SchedulerCore;
+import io.slipway.scheduler.tags.ImageUse;
+import io.slipway.scheduler.tags.TagResolver;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Decides which apps of a release get new tasks, by comparing what would run with what does. Both the deployment and
+ * the changes that users are shown come from its result. One object serves one decision.
+ */
+final class ReleaseTarget {
+    private static final String COMPOSE_LABEL = "SLIPWAY_COMPOSE_SERVICE";
+
+    private final SchedulerCore core;
+    private final ReleaseRequest request;
+    private final Instant version;
+    private final Group requested;
+    private final ReleaseImages images;
+    private final List<PlannedJob> jobs;
+    private final Map<PathId, List<String>> reasons = new HashMap<>();
+    private final List<Entry> pins = new ArrayList<>();
+    private final List<String> warnings;
+    private Group tree;
+
+    /** @param requested the tree with the definitions of the request */
+    ReleaseTarget(
+            Deployer deployer,
+            ReleaseRequest request,
+            Group requested,
+            List<PlannedJob> jobs,
+            Map<String, TagResolver.Answer> answers) {
+        this.core = deployer.builder().core();
+        this.version = deployer.version();
+        this.request = request;
+        this.requested = requested;
+        this.tree = requested;
+        this.jobs = jobs;
+        this.images = new ReleaseImages(core, answers, specs(request, requested));
+        this.warnings = new ArrayList<>(images.warnings());
+        List<ReleaseChange> written = changes(deployer.proposal(requested).root());
+        written.forEach(this::compareImages);
+        boolean anyRestarts = written.stream().anyMatch(this::restarts);
+        written.stream().filter(change -> !restarts(change)).forEach(change -> compareBuilds(change, anyRestarts));
+        boolean staged = request.policy().staging() != null && written.stream().anyMatch(this::restarts);
+        written.forEach(change -> apply(change, staged));
+    }
+
+    private static List<RunSpec> specs(ReleaseRequest request, Group root) {
+        return request.ids().stream().map(id -> root.runSpec(id).orElseThrow()).toList();
+    }
+
+    /** The definitions whose tags have to be resolved: all but those that restore known digests. */
+    static List<RunSpec> unresolved(SchedulerCore core, ReleaseRequest request, Group requested) {
+        return specs(request, requested).stream()
+                .filter(spec -> restored(core, request, spec).isEmpty())
+                .toList();
+    }
+
+    private static boolean namesVersion(SchedulerCore core, ReleaseRequest request, RunSpec spec) {
+        boolean named = spec instanceof PodDefinition
+                || request.versions().containsKey(spec.id())
+                || request.apps().stream().anyMatch(app -> app.id().equals(spec.id()) && app.rollbackTo() != null);
+        return named && RestoredImages.named(core, spec).isPresent();
+    }
+
+    private static Map<String, String> restored(SchedulerCore core, ReleaseRequest request, RunSpec spec) {
+        return namesVersion(core, request, spec)
+                ? RestoredImages.named(core, spec).map(core.images()::digests).orElse(Map.of())
+                : Map.of();
+    }
+
+    private RunSpec given(ReleaseChange change) {
+        return requested.runSpec(change.after().id()).orElseThrow();
+    }
+
+    private List<String> reasons(PathId id) {
+        return reasons.computeIfAbsent(id, any -> new ArrayList<>());
+    }
+
+    private boolean restarts(ReleaseChange change) {
+        return change.restarts() || !reasons(change.after().id()).isEmpty();
+    }
+
+    private void compareImages(ReleaseChange change) {
+        RunSpec before = change.before();
+        RunSpec given = given(change);
+        if (before == null) {
+            return;
+        }
+        Map<String, String> restored = restored(core, request, given);
+        Map<String, String> running = core.images().digests(before);
+        List<String> moved = restored.isEmpty()
+                ? images.moved(before, given)
+                : restored.entrySet().stream()
+                        .filter(one -> before.images().contains(one.getKey())
+                                && !one.getValue().equals(running.get(one.getKey())))
+                        .map(one -> ReleaseImages.describe(one.getKey(), running.get(one.getKey()), one.getValue()))
+                        .sorted()
+                        .toList();
+        if (!change.restarts() && staysOutOfSteps(given)) {
+            moved.forEach(text -> warnings.add(
+                    given.id() + " cannot run in two versions, so only a rolling release makes this change: " + text));
+        } else {
+            reasons(given.id()).addAll(moved);
+        }
+        if (restored.isEmpty()
+                && namesVersion(core, request, given)
+                && !images.noted(given)
+                        .entrySet()
+                        .containsAll(ReleaseLabels.digests(given).entrySet())) {
+            warnings.add(
+                    given.id()
+                            + " does not get the image of that version back, because no registry has it; build or tag it again");
+        }
+    }
+
+    /** A new image of a database must not prevent the canary of the app beside it, unless the release depends on it. */
+    private boolean staysOutOfSteps(RunSpec spec) {
+        return request.policy().staging() != null
+                && request.ids().size() > 1
+                && stopsFirst(spec)
+                && ImageUse.of(spec).stream()
+                        .noneMatch(use ->
+                                jobs.stream().anyMatch(job -> job.app().images().contains(use.image())));
+    }
+
+    private static boolean stopsFirst(RunSpec spec) {
+        return spec.isResident()
+                || spec.isSingleInstance()
+                || spec.scheduling().everyNode()
+                || !DataUse.of(spec).exclusive().isEmpty()
+                || (isComposed(spec) && spec.upgradeStrategy().minimumHealthCapacity() == 0);
+    }
+
+    private static boolean isComposed(RunSpec spec) {
+        return spec.labels().containsKey(COMPOSE_LABEL);
+    }
+
+    /** Where the cluster cannot see what would run, the build is the only evidence of a change. */
+    private void compareBuilds(ReleaseChange change, boolean anyRestarts) {
+        RunSpec before = change.before();
+        RunSpec after = change.after();
+        boolean staged = request.policy().staging() != null;
+        if (before == null
+                || isComposed(after)
+                || (staged && request.ids().size() > 1 && (anyRestarts || stopsFirst(after)))) {
+            return;
+        }
+        Predicate<String> isNew = label -> after.labels().containsKey(label)
+                && !Objects.equals(after.labels().get(label), before.labels().get(label));
+        boolean fetches = TaskTemplate.of(after).containers().stream()
+                .anyMatch(one -> !one.program().fetch().isEmpty());
+        boolean mayRunIt =
+                request.ids().size() == 1 || (stopsFirst(after) ? fetches && !anyRestarts : fetches || !anyRestarts);
+        if (isNew.test(ReleaseLabels.ARTIFACT) && mayRunIt) {
+            reasons(after.id()).add("the artifact has changed");
+        } else if (ReleaseLabels.OF_BUILD.stream().anyMatch(isNew)
+                && images.isUncertain(after)
+                && restored(core, request, given(change)).isEmpty()) {
+            reasons(after.id()).add("this build may have a new image");
+        }
+    }
+
+    /** @param staged whether the release has steps; it may last for hours, so it leaves unchanged apps alone */
+    private void apply(ReleaseChange change, boolean staged) {
+        RunSpec before = change.before();
+        RunSpec next;
+        if (before != null && !restarts(change)) {
+            next = ReleaseLabels.copied(
+                    staged || isComposed(before) ? ReleaseLabels.ALL : Set.of(ReleaseLabels.IMAGES),
+                    before,
+                    change.after());
+
+        } else {
+            Map<String, String> restored = restored(core, request, given(change));
+            next = Versions.restarted(
+                    restored.isEmpty()
+                            ? ReleaseLabels.withDigests(change.after(), images.noted(change.after()))
+                            : change.after(),
+                    version);
+            (restored.isEmpty() ? images.pins(next) : restored)
+                    .forEach((image, digest) ->
+                            pins.add(new Entry.ImagePinned(change.after().id(), version, image, digest)));
+        }
+        tree = tree.withRunSpec(next, version);
+    }
+
+    /** The tree to deploy. */
+    Group tree() {
+        return tree;
+    }
+
+    /** The records to write after the change. */
+    List<Entry> pins() {
+        return pins;
+    }
+
+    /** Returns the jobs with the same images as the apps. */
+    List<PlannedJob> pinned(List<PlannedJob> planned) {
+        return planned.stream().map(images::pinned).toList();
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** @param deployed the complete tree after the change */
+    List<ReleaseChange> changes(Group deployed) {
+        return specs(request, deployed).stream()
+                .map(after -> new ReleaseChange(
+                        core.runSpec(after.id()).orElse(null), after, List.copyOf(reasons(after.id()))))
+                .toList();
+    }
+}

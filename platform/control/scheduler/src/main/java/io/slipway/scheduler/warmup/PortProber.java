@@ -1,0 +1,20 @@
+package io.slipway.scheduler.warmup;
+
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.TaskId;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Lets agents connect to their tasks. Thread-safe; does not block. */
+@FunctionalInterface
+public interface PortProber {
+    /** For a scheduler that does not reach agents. */
+    PortProber NONE = (agent, task, ports) -> CompletableFuture.completedFuture(Optional.empty());
+
+    /**
+     * Returns those of the ports that accept connections; empty if the agent is of a release that cannot tell. Fails
+     * within seconds if the agent does not answer.
+     */
+    CompletableFuture<Optional<Set<Integer>>> open(AgentId agent, TaskId task, Set<Integer> ports);
+}

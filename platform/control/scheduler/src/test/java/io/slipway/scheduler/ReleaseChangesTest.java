@@ -1,0 +1,205 @@
+package io.slipway.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.JobRunner;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleaseLabels;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.scheduler.operations.ReleaseChange;
+import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
+import io.slipway.scheduler.release.ReleaseStatus.State;
+import io.slipway.scheduler.tags.ImageUse;
+import io.slipway.scheduler.tags.TagResolver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A release replaces tasks if something else would run, and only then. */
+class ReleaseChangesTest {
+    private static final String ONE = "sha256:" + "1".repeat(64);
+    private static final String TWO = "sha256:" + "2".repeat(64);
+    private static final String WEB =
+            "{'id':'/web','cmd':'one','container':{'type':'DOCKER','docker':{'image':'api'}}}";
+    private static final String POD =
+            "{'id':'/pod','containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},'image':{'kind':'DOCKER','id':'api'}}]}";
+    private static final String DB = "{'id':'/db','container':{'type':'DOCKER','docker':{'image':'db'},"
+            + "'volumes':[{'containerPath':'d','mode':'RW','persistent':{'size':10}}]}}";
+    private static final String CANARY =
+            "'strategy':'canary','steps':[{'weight':50,'holdSeconds':1}],'keepOldSeconds':0,";
+
+    private final ReleaseCluster releases = new ReleaseCluster();
+    private final TestCluster cluster = releases.cluster;
+    private final List<ImageUse> asked = new ArrayList<>();
+    private final List<String> jobImages = new ArrayList<>();
+    private TagResolver.Answer answer = TagResolver.Answer.ofRegistry(ONE);
+
+    ReleaseChangesTest() {
+        cluster.scheduler().resolveTagsWith((question, fleet) -> {
+            asked.add(question.use());
+            return CompletableFuture.completedFuture(answer);
+        });
+        cluster.scheduler().runJobsWith(new JobRunner() {
+            @Override
+            public void check(List<AppDefinition> jobs, ChangeReview review, boolean dryRun) {}
+
+            @Override
+            public CompletableFuture<Report> start(String run, AppDefinition job) {
+                jobImages.addAll(job.images());
+                return follow(run, job.id(), false);
+            }
+
+            @Override
+            public CompletableFuture<Report> follow(String run, PathId job, boolean stop) {
+                return CompletableFuture.completedFuture(new Report(true, true, ""));
+            }
+        });
+    }
+
+    private static String built(String app, String label, String value) {
+        return "{'labels':{'" + label + "':'" + value + "'}," + app.substring(1);
+    }
+
+    private static String[] commit(String commit, String... apps) {
+        return Stream.of(apps)
+                .map(app -> built(app, ReleaseLabels.COMMIT, commit))
+                .toArray(String[]::new);
+    }
+
+    private List<String> images() {
+        return releases.tasks().stream()
+                .map(task -> task.info.container().image())
+                .toList();
+    }
+
+    @Test
+    void aNewCommitChangesOnlyTheLabels() {
+        releases.live(commit("a", WEB, POD, DB));
+        var tasks = releases.tasks();
+        assertThat(releases.dryRun(WEB, POD, DB).deployment().steps()).isEmpty();
+        assertThat(releases.live(commit("b", WEB, POD, DB)).changes())
+                .hasSize(3)
+                .noneMatch(ReleaseChange::restarts);
+        assertThat(releases.tasks()).isEqualTo(tasks);
+        assertThat(List.of("/web", "/pod", "/db"))
+                .allMatch(id -> "b".equals(releases.app(id).labels().get(ReleaseLabels.COMMIT)));
+        RunSpec same = releases.app("/web");
+        releases.live(commit("b", WEB));
+        assertThat(releases.app("/web")).isEqualTo(same);
+    }
+
+    @Test
+    void idleBuildsDoNotPushOutTheVersionForARollback() {
+        releases.live(WEB.replace("one", "zero"));
+        RunSpec first = releases.app("/web");
+        IntStream.range(0, 55).forEach(i -> releases.live(commit("c" + i, WEB)));
+        assertThat(cluster.scheduler().snapshot().versions().get(first.id())).contains(first);
+    }
+
+    @Test
+    void aNewArtifactSparesTheDatabase() {
+        releases.live(WEB, DB);
+        assertThat(releases.live(built(WEB, ReleaseLabels.ARTIFACT, "a"), built(DB, ReleaseLabels.ARTIFACT, "a"))
+                        .changes())
+                .extracting(ReleaseChange::restarts)
+                .containsExactly(true, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", CANARY, "'strategy':'blue-green','keepOldSeconds':0,"})
+    void aMovedTagIsResolvedOnceForAppsPodsAndJobs(String policy) {
+        releases.live(WEB, POD);
+        asked.clear();
+        answer = TagResolver.Answer.ofRegistry(TWO);
+        StartedRelease started = releases.start(policy + "'jobs':[{'from':'/web','cmd':'migrate'}],", WEB, POD);
+        assertThat(releases.end().state()).isEqualTo(State.LIVE);
+        assertThat(asked).hasSize(1);
+        assertThat(started.changes().get(0).reasons())
+                .containsExactly("image api sha256:111111111111 -> sha256:222222222222");
+        assertThat(images()).containsExactly("api@" + TWO, "api@" + TWO);
+        assertThat(jobImages).containsOnly("api@" + TWO);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WEB, POD})
+    void aRollbackAfterAFailoverRestoresTheDigest(String app) {
+        RunSpec first = releases.live(app).changes().get(0).after();
+        answer = TagResolver.Answer.ofRegistry(TWO);
+        releases.start("", app);
+        releases.failOver();
+        releases.end();
+        assertThat(images()).containsExactly("api@" + TWO);
+        cluster.scheduler().resolveTagsWith((question, fleet) -> CompletableFuture.completedFuture(answer));
+        releases.live(RunSpecJson.write(first).toString());
+        assertThat(images()).containsExactly("api@" + ONE);
+    }
+
+    @Test
+    void aManualChangeKeepsTheDigestOfTheRelease() {
+        releases.live(WEB);
+        cluster.put("/web", "{'mem':80}");
+        cluster.untilDone();
+        assertThat(images()).containsExactly("api@" + ONE);
+    }
+
+    @Test
+    void withoutARegistryItWarnsAndGoesOn() {
+        String forced = WEB.replace("/web", "/forced").replace("'api'", "'other','forcePullImage':true");
+        releases.live(commit("a", WEB, forced));
+        answer = TagResolver.Answer.failed("connection refused");
+        StartedRelease started = releases.live(commit("b", WEB, forced));
+        assertThat(started.warnings()).contains("cannot tell whether api is a new image: connection refused");
+        assertThat(started.changes()).extracting(ReleaseChange::restarts).containsExactly(false, true);
+        releases.live(WEB.replace("one", "two"));
+        assertThat(images()).containsExactlyInAnyOrder("api@" + ONE, "other");
+    }
+
+    @Test
+    void anImageOfTheEngineIsComparedByItsId() {
+        answer = new TagResolver.Answer("", ONE, true, List.of(), false);
+        cluster.put("/web", WEB);
+        cluster.untilDone();
+        assertThat(releases.live(WEB).changes()).noneMatch(ReleaseChange::restarts);
+        answer = new TagResolver.Answer("", TWO, true, List.of(), true);
+        assertThat(releases.live(WEB).changes()).allMatch(ReleaseChange::restarts);
+        assertThat(releases.live(WEB).changes()).noneMatch(ReleaseChange::restarts);
+        assertThat(images()).containsExactly("api");
+    }
+
+    @Test
+    void aNewImageOfADatabaseDoesNotPreventACanary() {
+        releases.live(WEB, DB);
+        answer = TagResolver.Answer.ofRegistry(TWO);
+        assertThat(releases.start(CANARY, WEB, DB).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("/db cannot run in two versions");
+        releases.end();
+        assertThat(images()).containsExactlyInAnyOrder("api@" + TWO, "db@" + ONE);
+    }
+
+    @Test
+    void aRefusedCallerSendsNoLoginToARegistry() {
+        String app = "{'secrets':{'pull':{'source':'bank/login'}},"
+                + WEB.substring(1).replace("DOCKER", "MESOS").replace("'api'", "'api','pullConfig':{'secret':'pull'}");
+        ChangeReview refusing = (before, after) -> {
+            throw new ApiError(403, "not yours");
+        };
+        assertThatThrownBy(() -> releases.start(new SchedulerApi.Options(false, false, null, refusing), "", app))
+                .hasMessage("not yours");
+        assertThat(asked).isEmpty();
+        releases.dryRun(app);
+        assertThat(asked).containsExactly(new ImageUse("api", false, "bank/login"));
+    }
+}

@@ -1,0 +1,168 @@
+package io.slipway.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.endpoints.Counts;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.endpoints.TaskTraffic;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.scheduler.release.ReleaseStatus.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A release with a host is live when edge routes that host to it. The edge here reports what that of 0.2.0 does. */
+class ReleaseHostsTest {
+    private static final String WEB =
+            "{'id':'/web','cmd':'one','labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'Shop.test'}}";
+    private static final String PREVIEW = WEB.replace("/web", "/preview");
+    private static final String EDGE = "{'cmd':'edge','env':{'EDGE_GROUP':'external','EDGE_HTTP_PORT':'8080'}}";
+
+    private final ReleaseCluster releases = new ReleaseCluster();
+    private final TestCluster cluster = releases.cluster;
+    private boolean routes = true;
+    private boolean reports = true;
+    private List<Proxies.Fault> faults = List.of();
+
+    private void startEdge() {
+        cluster.put("/edge", EDGE);
+        cluster.untilDone();
+        String task = cluster.master.tasks.live("edge").get(0).info.taskId().value();
+        cluster.time.newLoop("edge").every(Duration.ofMillis(500), () -> {
+            Proxies proxies = cluster.scheduler().proxies();
+            Map<String, TaskTraffic> tasks = proxies.wanted(ProxyKind.EDGE).stream()
+                    .collect(Collectors.toMap(
+                            id -> id,
+                            id -> new TaskTraffic(
+                                    routes && !proxies.draining(ProxyKind.EDGE).contains(id) ? 100 : 0,
+                                    0,
+                                    Counts.NONE)));
+            if (reports) {
+                proxies.report("edge", "lb", ProxyKind.EDGE, tasks, new Proxies.About(task, List.of(), faults));
+            }
+        });
+        cluster.advance(Duration.ofSeconds(1));
+    }
+
+    private List<String> urls(String app) {
+        return cluster.api().urls(TestCluster.id(app));
+    }
+
+    @Test
+    void waitsForTheRouteAlsoUnderANewLeader() {
+        startEdge();
+        routes = false;
+        releases.start("", WEB);
+        cluster.advance(Duration.ofSeconds(20));
+        reports = false;
+        releases.failOver();
+        cluster.advance(Duration.ofSeconds(30));
+        assertThat(releases.status().state()).isEqualTo(State.DEPLOYING);
+        reports = true;
+        routes = true;
+        assertThat(releases.end().state()).isEqualTo(State.LIVE);
+        assertThat(urls("/web")).containsExactly("http://shop.test:8080/");
+    }
+
+    @Test
+    void namesTheHostWhenItIsLate() {
+        startEdge();
+        routes = false;
+        releases.start("", WEB);
+        assertThat(releases.end().problem().message()).endsWith("edge on lb does not route shop.test to /web");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "external,externl,but edge serves external",
+        "HAPROXY_GROUP,HA_PROXY_GROUP,no label HAPROXY_GROUP",
+        "/web,/preview,while /web has it"
+    })
+    void refusesAHostThatWouldNotLeadToTheApp(String right, String wrong, String why) {
+        startEdge();
+        assertThat(releases.live(WEB).warnings()).isEmpty();
+        String app = WEB.replace(right, wrong);
+        assertThat(releases.dryRun(app).warnings()).singleElement().asString().contains(why, "would be refused");
+        assertThatThrownBy(() -> releases.start("'strategy':'canary',", app)).hasMessageContaining(why);
+        releases.live(app.replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',"));
+    }
+
+    @Test
+    void onlyTheOwnerOfAContestedHostIsReleasedAndItsNameMayBeHidden() {
+        startEdge();
+        releases.live(WEB);
+        cluster.put("/preview", PREVIEW);
+        faults = List.of(new Proxies.Fault(
+                "/preview", "/preview does not get shop.test: /web has it; change the labels of one of them", false));
+        releases.live(WEB.replace("one", "two"));
+        ChangeReview other = new ChangeReview() {
+            @Override
+            public void check(Group before, Group after) {}
+
+            @Override
+            public void checkEnding(Set<PathId> apps) {
+                throw new ApiError(403, "not yours");
+            }
+        };
+        assertThatThrownBy(() -> releases.start(new SchedulerApi.Options(false, false, null, other), "", PREVIEW))
+                .hasMessageContaining("while another app has it");
+        assertThat(urls("/preview")).isEmpty();
+    }
+
+    @Test
+    void aHostCanBeSharedByPathsOrMovedInOneRelease() {
+        startEdge();
+        releases.live(WEB, PREVIEW.replace("}}", ",'HAPROXY_0_PATH':'/new','HAPROXY_0_REDIRECT_TO_HTTPS':'true'}}"));
+        assertThat(urls("/preview")).containsExactly("https://shop.test/new");
+        releases.live(WEB.replace("Shop", "old"), PREVIEW);
+    }
+
+    @Test
+    void aRenamedComposeServiceGetsItsHostAfterTheRelease() {
+        startEdge();
+        releases.live(WEB.replace("}}", ",'SLIPWAY_COMPOSE_SERVICE':'web'}}"));
+        routes = false;
+        assertThat(releases.live(PREVIEW.replace("}}", ",'SLIPWAY_COMPOSE_SERVICE':'preview'}}"))
+                        .warnings())
+                .hasSize(1);
+    }
+
+    @Test
+    void withoutARunningEdgeItWarnsAndHasNoUrl() {
+        cluster.scheduler()
+                .proxies()
+                .report(
+                        "other",
+                        "lb",
+                        ProxyKind.EDGE,
+                        Map.of(),
+                        new Proxies.About("No Task_...instance-1", List.of(), List.of()));
+        assertThat(releases.live(WEB).warnings()).singleElement().asString().endsWith("edge is not installed");
+        cluster.put("/edge", EDGE.replace("'cmd'", "'cpus':1000,'cmd'"));
+        assertThat(releases.live(WEB).warnings()).singleElement().asString().startsWith("no running edge");
+        assertThat(urls("/web")).isEmpty();
+    }
+
+    @Test
+    void groupsOfOtherLoadBalancersStillDeploy() {
+        releases.live(WEB.replace("external", "outside"));
+        startEdge();
+        assertThat(releases.live(WEB.replace("external", "outside").replace("one", "two"))
+                        .warnings())
+                .hasSize(1);
+        cluster.put("/marathon-lb", "{'cmd':'lb'}");
+        assertThat(releases.live(PREVIEW.replace("external", "internal")).warnings())
+                .isEmpty();
+    }
+}

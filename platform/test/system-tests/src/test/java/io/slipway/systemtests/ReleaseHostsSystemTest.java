@@ -1,0 +1,105 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Releases of an app without a health check, behind the package edge with HAProxy. */
+@Needs({Need.HAPROXY, Need.CURL, Need.IMAGES})
+@LongTest(
+        seconds = 80,
+        guards = {"scheduler", "edge"})
+@SystemTest
+class ReleaseHostsSystemTest {
+    private static final Duration SOON = Duration.ofMinutes(4);
+    private static final String WEB = """
+        id: /web
+        cmd: echo one >index.html; sleep 7; exec busybox httpd -f -p 127.0.0.1:$PORT0
+        cpus: 0.1
+        mem: 32
+        portDefinitions: [{port: 0, name: http}]
+        labels: {HAPROXY_GROUP: external, HAPROXY_0_VHOST: localhost, HAPROXY_0_PORT: 0}
+        """;
+
+    private final int http = Ports.free();
+    private final String url = "http://localhost:" + http + "/";
+
+    @TempDir
+    Path folder;
+
+    private Slipway cluster;
+
+    private String cli(int exitCode, String arguments) {
+        Slipway.Outcome outcome = cluster.cli(SOON, arguments.split(" "));
+        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isEqualTo(exitCode);
+        return outcome.out() + outcome.err();
+    }
+
+    private String deploy(int exitCode, String file, String options) throws IOException {
+        return cli(exitCode, "deploy -f " + Files.writeString(folder.resolve("web.yaml"), file) + " " + options);
+    }
+
+    private String get() {
+        return Commands.attempt(List.of("curl", "-sS", "--noproxy", "*", url), "", Map.of())
+                .said()
+                .strip();
+    }
+
+    @Test
+    void liveMeansThatTheHostAnswers() throws IOException {
+        try (Slipway started = Slipway.up(folder.resolve("home"))) {
+            cluster = started;
+            cli(
+                    0,
+                    "package install edge --wait --set service.public=false --set listen.address=127.0.0.1"
+                            + " --set listen.http-port=" + http + " --set listen.https-port=" + Ports.free());
+            assertThat(deploy(0, WEB, "--commit aaaa111")).contains("url        " + url);
+            assertThat(get()).isEqualTo("one");
+
+            assertThat(deploy(0, WEB.replace(", name: http", ""), "--dry-run"))
+                    .contains("portDefinitions changed", "RestartApplication");
+            assertThat(deploy(0, WEB.replace("/web", "/preview"), "--dry-run"))
+                    .contains("does not get localhost while /web has it");
+            assertThat(deploy(2, WEB.replace("external", "externl"), "--auto-rollback"))
+                    .contains("but edge serves external");
+            noRequestFailsWhileVersionsStartSlowlyOrEnd();
+
+            cli(0, "app update /web mem=40");
+            assertThat(cli(0, "app history /web"))
+                    .containsPattern("- +mem 32 -> 40")
+                    .containsOnlyOnce("bbbb222");
+        }
+    }
+
+    private void noRequestFailsWhileVersionsStartSlowlyOrEnd() throws IOException {
+        Set<String> answers = ConcurrentHashMap.newKeySet();
+        ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+        var unused = load.scheduleWithFixedDelay(() -> answers.add(get()), 0, 100, TimeUnit.MILLISECONDS);
+        try {
+            deploy(4, WEB.replace("sleep 7", "sleep 1; exit 1"), "--auto-rollback");
+            deploy(0, WEB.replace("one", "two"), "--commit bbbb222");
+            assertThat(get()).isEqualTo("two");
+            assertThat(answers).isNotEmpty().isSubsetOf("one", "two");
+        } finally {
+            load.shutdown();
+        }
+    }
+}
