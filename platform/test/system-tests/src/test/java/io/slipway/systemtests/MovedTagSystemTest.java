@@ -63,7 +63,7 @@ class MovedTagSystemTest {
     }
 
     private String version(String app) {
-        return laptop.shell("slipway task exec /tag/" + app + " -- sh -c 'echo $V'")
+        return laptop.shell("slipway app exec /tag/" + app + " -- sh -c 'echo $V'")
                 .orFail();
     }
 
