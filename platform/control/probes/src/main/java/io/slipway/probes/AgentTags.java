@@ -2,7 +2,6 @@ package io.slipway.probes;
 
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.mesosapi.Fleet;
-import io.slipway.mesosapi.TaskInfo;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.tags.ImageUse;
 import io.slipway.scheduler.tags.TagResolver;
@@ -35,7 +34,7 @@ public record AgentTags(AgentRoutes agents, Function<String, Optional<String>> s
     @Override
     public CompletableFuture<Answer> resolve(Question question, Fleet fleet) {
         List<Fleet.Member> engines = fleet.agents().stream()
-                .filter(agent -> agent.attributes().values().containsKey(TaskInfo.ENGINE_ATTRIBUTE))
+                .filter(TagResolver::hasEngine)
                 .sorted(Comparator.comparing(
                                 (Fleet.Member agent) -> !question.users().contains(agent.id()))
                         .thenComparing(agent -> !agent.open())

@@ -32,7 +32,7 @@ class ClientFieldsTest {
         "Master Masters, masters format",
         "Policies PolicyReport, policies",
         "ProblemReport, problems",
-        "Release Releases, releases",
+        "Release ReleasePlan Releases, releases",
         "Secret Secrets, secret",
         "Team Teams, teams",
         "Vips, vips",

@@ -168,7 +168,7 @@ final class ReleaseRunner {
                                     .anyMatch(app -> !app.deployments().isEmpty()))) {
                 abortOthers();
             }
-            Release started = release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);
+            Release started = start(release);
             ReleaseDiff diff = new ReleaseDiff(new ReleasePlan(started.json()), before);
             differences(diff).forEach(log::detail);
             warnings(diff).forEach(log::detail);
@@ -180,6 +180,16 @@ final class ReleaseRunner {
             }
         } finally {
             interruption.close();
+        }
+    }
+
+    /** A refusal has no plan, so the log then shows what the definitions were meant to change. */
+    private Release start(ClusterRelease release) {
+        try {
+            return release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);
+        } catch (ClientException e) {
+            differences(new ReleaseDiff(new ReleasePlan(Json.MISSING), before)).forEach(log::detail);
+            throw e;
         }
     }
 

@@ -127,9 +127,8 @@ final class ReleaseTarget {
                 && !images.noted(given)
                         .entrySet()
                         .containsAll(ReleaseLabels.digests(given).entrySet())) {
-            warnings.add(
-                    given.id()
-                            + " does not get the image of that version back, because no registry has it; build or tag it again");
+            warnings.add(given.id() + " does not get the image of that version back,"
+                    + " because no registry has it; build or tag it again");
         }
     }
 

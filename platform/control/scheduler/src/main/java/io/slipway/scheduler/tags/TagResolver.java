@@ -2,6 +2,7 @@ package io.slipway.scheduler.tags;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.TaskInfo;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,11 @@ import java.util.concurrent.CompletableFuture;
 public interface TagResolver {
     /** The future never fails, and completes sooner than clients give up their request. */
     CompletableFuture<Answer> resolve(Question question, Fleet fleet);
+
+    /** Whether an agent can be asked. */
+    static boolean hasEngine(Fleet.Member agent) {
+        return agent.attributes().values().containsKey(TaskInfo.ENGINE_ATTRIBUTE);
+    }
 
     /** @param users the agents that run the image, which are asked first */
     record Question(ImageUse use, Set<AgentId> users) {}
