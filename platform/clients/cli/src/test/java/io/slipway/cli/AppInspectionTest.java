@@ -49,7 +49,7 @@ class AppInspectionTest {
                     {"app":{"id":"/web","cmd":"serve","instances":3,"cpus":1,"mem":128,"version":"v"}}""")
                 .on("GET /v2/deployments", 200, "[]")
                 .on("GET /v2/queue", 200, "{\"queue\":[]}")
-                .on("PUT /v2/apps/web", http -> {
+                .on("POST /slipway/v1/releases", http -> {
                     assertThat(http.query().first("dryRun")).contains("true");
                     return HttpResponse.json(200, """
                         {"steps":[{"actions":[{"action":"RestartApplication","app":"/web"}]}]}""");
