@@ -32,10 +32,13 @@ import io.slipway.agent.machine.Boot;
 import io.slipway.agent.machine.FolderSizes;
 import io.slipway.agent.machine.WorkFolder;
 import io.slipway.agent.machine.WorkerThreads;
+import io.slipway.agent.pressure.Inodes;
 import io.slipway.agent.pressure.MachineReader;
+import io.slipway.agent.pressure.PressureGauge;
 import io.slipway.agent.pressure.PressureMonitor;
 import io.slipway.agent.pressure.Reading;
 import io.slipway.agent.pressure.SpaceWatch;
+import io.slipway.agent.pressure.StartProbes;
 import io.slipway.agent.recovery.TaskRecovery;
 import io.slipway.agent.registration.MasterConnection;
 import io.slipway.agent.registration.MasterMessages;
@@ -53,6 +56,7 @@ import io.slipway.agent.volume.Volumes;
 import io.slipway.http.HttpHandler;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -63,6 +67,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.jdk.JdkCopies;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,6 +100,7 @@ public final class Agent {
     private final AgentIdentity identity;
     private final AgentEvents events;
     private final TaskRegistry tasks;
+    private final StartProbes probes;
     private final PressureMonitor pressure;
     private final SpaceWatch spaces;
     private final JdkWatch jdkWatch;
@@ -107,6 +113,7 @@ public final class Agent {
     private final ExecSessions execs;
     private final AgentLogs logs;
     private final AgentBackups backups;
+    private boolean wasClosed;
 
     private Agent(
             AgentConfig config,
@@ -128,7 +135,15 @@ public final class Agent {
         TaskOrders orders = new TaskOrders(tasks, services, this::send);
         VolumeDeletion volumes = new VolumeDeletion(tasks, services);
         MachineReader machine = MachineReader.of(config.work());
-        this.pressure = new PressureMonitor(loop, threads.executor(), machine, events, this::send, this::update);
+        this.probes = new StartProbes(
+                List.of(
+                        config.work(),
+                        services.checkpoints().folder(),
+                        services.sandboxes().root()),
+                Path.of("/bin/sh"),
+                services.containerizers()::fault);
+        this.pressure =
+                new PressureMonitor(loop, threads.executor(), machine, probes, events, this::send, this::update);
         this.spaces = new SpaceWatch(services.volumes(), threads.executor(), loop.clock());
         this.jdkWatch = new JdkWatch(services.jdks(), services.host(), services.blocking());
         this.usageMonitor = new UsageMonitor(
@@ -381,6 +396,9 @@ public final class Agent {
     }
 
     private void send(FromAgent message) {
+        if (message instanceof FromAgent.Update update && update.latestState() == TaskState.TASK_FAILED) {
+            pressure.taskFailed();
+        }
         connection.send(message);
     }
 
@@ -388,8 +406,17 @@ public final class Agent {
         connection.confirm(then);
     }
 
-    private void update(Reading reading) {
+    private void update(Reading reading, Inodes inodes) {
         cleanup.check(reading);
+        if (PressureGauge.inodesMissing(inodes) > 0) {
+            cleanup.free(() -> PressureGauge.inodesMissing(probes.inodes()));
+        }
+        boolean closed = pressure.pressures().stream().anyMatch(FromAgent.Pressure::closesAgent);
+        if (wasClosed && !closed) { // no task may come that would show it
+            services.checkpoints().forgetProblem();
+            services.fetcher().forgetProblem();
+        }
+        wasClosed = closed;
         tasks.all().forEach(run -> spaces.watch(run.record()));
         var unused = spaces.renew();
         jdkWatch.check(tasks.all().stream()

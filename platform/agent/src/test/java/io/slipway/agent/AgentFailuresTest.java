@@ -6,6 +6,8 @@ import io.slipway.agent.fetch.FetchException;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -14,6 +16,7 @@ import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
@@ -170,5 +173,43 @@ class AgentFailuresTest {
         done.complete(null);
         master.report(task, TaskState.TASK_FINISHED);
         assertThat(master.reports(task)).extracting(TaskStatus::state).doesNotContain(TaskState.TASK_FAILED);
+    }
+
+    private String health() throws Exception {
+        return ((HttpResponse.Full) Await.get(agent.handler()
+                        .handle(HttpRequest.get("/system/health/v1"))
+                        .toCompletableFuture()))
+                .text();
+    }
+
+    @Test
+    @Needs(Need.NAMESPACES)
+    void isClosedWhileItHasNoInodesButNotByABrokenApp() throws Exception {
+        Path small = Files.createDirectories(folder.resolve("few-inodes"));
+        assertThat(new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=40m,nr_inodes=400", "none", small.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        mounted = small;
+        open(small.resolve("agent"));
+        for (int i = 0; i < 3; i++) {
+            master.report(run(TestTasks.shell("broken" + i, "/no/such/program")), TaskState.TASK_FAILED);
+        }
+        assertThat(master.conditions()).isEmpty();
+        Path many = Files.createDirectory(small.resolve("many"));
+        new ProcessBuilder("sh", "-c", "touch $(seq 400) 2>/dev/null")
+                .directory(many.toFile())
+                .start()
+                .waitFor();
+        master.report(run(TestTasks.shell("unlucky", "true")), TaskState.TASK_FAILED);
+        Await.until("closed", () -> master.conditions().size() == 1);
+        assertThat(master.conditions().get(0).pressures())
+                .extracting(FromAgent.Pressure::kind)
+                .containsExactly(FromAgent.Pressure.Kind.INODES);
+        assertThat(health()).contains("node-closed", "low on inodes", "du --inodes");
+        FileTree.delete(many);
+        Await.until("open again", () -> master.conditions().size() == 2);
+        assertThat(master.conditions().get(1).pressures()).isEmpty();
+        assertThat(health()).doesNotContain("node-closed", "cannot write");
     }
 }

@@ -51,7 +51,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /system/events?limit=1000 /slipway/v1/overview /slipway/v1/overview/services?flat=true
             /slipway/v1/overview/services/TEAM/web /slipway/v1/overview/search?q=TEAM /slipway/v1/overview/jobs
             /slipway/v1/overview/releases /slipway/v1/overview/events /slipway/v1/overview/routes
-            /slipway/v1/history/cluster /slipway/v1/history/services/TEAM/of-TEAM
+            /slipway/v1/history/cluster /slipway/v1/groups/TEAM/history /slipway/v1/history/services/TEAM/of-TEAM
             /slipway/v1/overview/secrets /mesos/state /master/state.json /mesos/frameworks /mesos/tasks
             /mesos/api/v1:GET_STATE /mesos/master/api/v1:GET_TASKS /mesos/api/v1:SUBSCRIBE /agent/AGENT/state
             /agent/AGENT/api/v1:GET_STATE /agent/AGENT/slave(1)/api/v1:GET_TASKS /system/v1/logs/v2/task/TASK""";

@@ -146,6 +146,11 @@ public final class Checkpoints {
         return problem;
     }
 
+    /** The disk works again. */
+    public void forgetProblem() {
+        problem = "";
+    }
+
     private void write(Path file, ObjectNode json) throws IOException {
         try {
             Files.createDirectories(file.getParent());

@@ -69,12 +69,17 @@ public final class DiskCleanup {
     }
 
     private void cleanUp() {
+        free(() -> PressureGauge.diskMissing(machine.read()));
+    }
+
+    /** Cleans up now, and also deletes younger files for as long as {@code missing}, which may block, is above 0. */
+    public void free(LongSupplier missing) {
         schedule.started(orders.accepted());
         Set<Path> inUse = tasks.sandboxes();
         Instant now = services.loop().clock().now();
         services.blocking().execute(() -> {
             // Cached files first: they can be fetched again, the output of ended tasks cannot.
-            LongSupplier missing = () -> PressureGauge.diskMissing(machine.read());
+
             services.metrics().count("agent.cache.deleted", services.fetcher().prune(missing));
             services.metrics().count("agent.sandboxes.deleted", collector.collect(inUse, now, missing));
             afterwards.run();

@@ -65,6 +65,11 @@ public interface Containerizer extends AutoCloseable {
      */
     List<String> asUser(@Nullable String user, @Nullable Confinement confinement);
 
+    /** Why no container can start now, whatever its task is. Blocks. */
+    default Optional<String> fault() {
+        return Optional.empty();
+    }
+
     /** Its images, if its containers have any. */
     default Optional<ImageCatalog> catalog() {
         return Optional.empty();

@@ -44,6 +44,11 @@ public final class Containerizers implements AutoCloseable {
         byKind.values().forEach(containerizer -> containerizer.removeOrphans(known));
     }
 
+    /** Why the agent's engine can start no container now. Blocks. */
+    public Optional<String> fault() {
+        return byKind.values().stream().flatMap(one -> one.fault().stream()).findFirst();
+    }
+
     /** The images of the agent's engine; empty without one. */
     public Optional<ImageCatalog> catalog() {
         return byKind.values().stream().flatMap(one -> one.catalog().stream()).findFirst();

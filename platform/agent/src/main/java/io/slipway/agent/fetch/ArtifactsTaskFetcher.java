@@ -106,6 +106,11 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
         return problem;
     }
 
+    @Override
+    public void forgetProblem() {
+        problem = "";
+    }
+
     private void run(Consumer<Cancellation> work, Running running) {
         try {
             running.cancellation.check();

@@ -55,6 +55,9 @@ public interface TaskFetcher {
         return "";
     }
 
+    /** The disk works again. */
+    default void forgetProblem() {}
+
     /**
      * The files to fetch.
      *

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,8 +107,12 @@ public final class TaskOutputs {
     }
 
     /** The time of the last line that was deleted with a sandbox. */
-    public Optional<Instant> deletedUntil(TaskOwner owner) {
-        return Optional.ofNullable(deleted.get(owner.id()));
+    public Optional<Instant> deletedUntil(Predicate<TaskOwner> owners) {
+        return deleted.entrySet().stream()
+                .filter(one -> owners.test(
+                        one.getKey().startsWith("/") ? TaskOwner.ofApp(one.getKey()) : TaskOwner.ofJob(one.getKey())))
+                .map(Map.Entry::getValue)
+                .max(Instant::compareTo);
     }
 
     /** Tells {@code listener} of each deleted sandbox. It must not block. */

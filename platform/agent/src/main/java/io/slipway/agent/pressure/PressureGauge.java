@@ -13,6 +13,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>disk: 5 %, at most 2 GiB. Old sandboxes are deleted below twice the limit
+ *   <li>inodes: 5 %, at most 10,000. Old sandboxes are deleted in the same way
  *   <li>memory: 5 %, at most 128 MiB
  *   <li>process ids: 10 %, at most 1,000
  * </ul>
@@ -24,11 +25,36 @@ public final class PressureGauge {
     private static final long DISK_MOST = 2048 * MIB;
     private static final long MEMORY_MOST = 128 * MIB;
     private static final long PIDS_MOST = 1000;
+    private static final long INODES_MOST = 10_000;
 
     private final Set<Kind> present = EnumSet.noneOf(Kind.class);
 
-    /** The present pressures. */
-    public List<Pressure> judge(Reading reading) {
+    /** The present pressures. A failed probe is left out if a scarce resource explains it. */
+    public List<Pressure> judge(Reading reading, StartProbes.Result probed) {
+        List<Pressure> pressures = new ArrayList<>(judge(reading));
+        Inodes inodes = probed.inodes();
+        long least = limit(inodes.total(), 20, INODES_MOST);
+        if (isShort(Kind.INODES, inodes.left(), least)) {
+            pressures.add(pressure(Kind.INODES, "inodes", inodes.left() + "", inodes.total() + "", least + ""));
+        }
+        probed.faults().stream().filter(fault -> !isExplained(fault.kind())).forEach(pressures::add);
+        return pressures;
+    }
+
+    private boolean isExplained(Kind fault) {
+        return switch (fault) {
+            case WRITES -> present.contains(Kind.DISK) || present.contains(Kind.INODES);
+            case PROCESSES -> present.contains(Kind.PIDS) || present.contains(Kind.MEMORY);
+            default -> false;
+        };
+    }
+
+    /** How many old files must be deleted; 0 when there are enough inodes. */
+    public static long inodesMissing(Inodes inodes) {
+        return Math.max(0, 2 * limit(inodes.total(), 20, INODES_MOST) - inodes.left());
+    }
+
+    List<Pressure> judge(Reading reading) {
         List<Pressure> pressures = new ArrayList<>();
         long disk = limit(reading.diskTotal(), 20, DISK_MOST);
         if (isShort(Kind.DISK, reading.diskLeft(), disk)) {

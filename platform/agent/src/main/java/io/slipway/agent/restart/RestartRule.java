@@ -33,6 +33,11 @@ public final class RestartRule {
         return task.labels().containsKey(TaskInfo.EVERY_NODE_LABEL) || !(single || writesToHost(container));
     }
 
+    /** Whether the exit code 0 means that the task is done: in a pod, and in an app that may end. */
+    public static boolean mayEnd(TaskInfo task) {
+        return task.group() != null || "true".equals(task.labels().get(TaskInfo.MAY_END_LABEL));
+    }
+
     /** The variable tells it from a real Marathon. Tasks of earlier releases have both marks too. */
     private static boolean isOfScheduler(FrameworkInfo framework, TaskInfo task) {
         return framework.name().equals("marathon")

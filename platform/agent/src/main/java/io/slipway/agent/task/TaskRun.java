@@ -511,8 +511,8 @@ public final class TaskRun {
             Runnable report = () -> perform(borrows ? machine.borrowerExited(exit) : machine.exited(exit));
             boolean evicted =
                     borrows && exit.outOfMemory() != null && exit.outOfMemory().ofMachine();
-            boolean doneInPod = record.task().group() != null && !machine.killing() && Objects.equals(exit.code(), 0);
-            if (restartable && machine.isWanted() && !evicted && !doneInPod && hasSecrets()) {
+            boolean done = RestartRule.mayEnd(record.task()) && !machine.killing() && Objects.equals(exit.code(), 0);
+            if (restartable && machine.isWanted() && !evicted && !done && hasSecrets()) {
                 stopChecks();
                 restarter.ended(
                         report,

@@ -7,6 +7,7 @@ import io.slipway.mesosapi.agent.FromAgent.Pressure.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,5 +82,31 @@ class PressureGaugeTest {
         assertThat(reading.memoryTotal()).isZero();
         assertThat(reading.pidsTotal()).isZero();
         assertThat(reading.diskTotal()).isPositive();
+    }
+
+    @Test
+    void missingInodesExplainAFailedWrite() {
+        List<Pressure> faults = List.of(new Pressure(Kind.WRITES, "cannot write"));
+        assertThat(gauge.judge(disk(10 * GIB), new StartProbes.Result(new Inodes(0, 1000), faults)))
+                .containsExactly(new Pressure(Kind.INODES, "inodes: 0 left of 1000, expected at least 50"));
+        assertThat(gauge.judge(disk(10 * GIB), new StartProbes.Result(Inodes.UNKNOWN, faults)))
+                .isEqualTo(faults);
+    }
+
+    @Test
+    void eachProbeFindsItsFault(@TempDir Path work) throws Exception {
+        assertThat(new StartProbes(List.of(work, work.resolve("later")), Path.of("/bin/sh"), Optional::empty)
+                        .run()
+                        .faults())
+                .isEmpty();
+        assertThat(work).isEmptyDirectory();
+        assertThat(new StartProbes(
+                                List.of(work, Files.createFile(work.resolve("file"))),
+                                work.resolve("no-shell"),
+                                () -> Optional.of("down"))
+                        .run()
+                        .faults())
+                .extracting(Pressure::kind)
+                .containsExactly(Kind.WRITES, Kind.PROCESSES, Kind.ENGINE);
     }
 }

@@ -69,6 +69,12 @@ public record TaskInfo(
     /** The agent attribute that is {@code docker} if the agent runs container images, else {@code none} or missing. */
     public static final String ENGINE_ATTRIBUTE = "container-engine";
 
+    /** The attribute that the master adds to offers while the engine of their agent does not answer. */
+    public static final String ENGINE_DOWN_ATTRIBUTE = "container-engine-down";
+
+    /** With the value {@code true}, the label of an app whose tasks are not replaced after the exit code 0. */
+    public static final String MAY_END_LABEL = "SLIPWAY_MAY_END";
+
     /** Copies the collections. */
     public TaskInfo {
         volumes = List.copyOf(volumes);

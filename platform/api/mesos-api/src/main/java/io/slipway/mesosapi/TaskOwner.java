@@ -56,6 +56,11 @@ public record TaskOwner(boolean job, String path) {
         return new TaskOwner(true, "/" + id.replace('.', '/'));
     }
 
+    /** Whether it has this path, or one below it. */
+    public boolean isWithin(String group) {
+        return group.equals("/") || path.equals(group) || path.startsWith(group + "/");
+    }
+
     /** The id as users write it. */
     public String id() {
         return job ? path.substring(1).replace('/', '.') : path;

@@ -177,6 +177,16 @@ final class Matcher {
                             0,
                             "has no container engine for the image " + image
                                     + "; install Docker or Podman there, and restart the agent"));
+        } else if (image != null && node.attributes().values().containsKey(TaskInfo.ENGINE_DOWN_ATTRIBUTE)) {
+            reject(
+                    RejectReason.UnfulfilledConstraint,
+                    () -> rejection(
+                            RejectReason.UnfulfilledConstraint,
+                            TaskInfo.ENGINE_ATTRIBUTE,
+                            "docker",
+                            "down",
+                            0,
+                            "has a container engine that does not answer; start Docker or Podman there"));
         }
     }
 

@@ -147,4 +147,30 @@ class ComposeTest {
 
         assertThat(run.err()).contains(said).doesNotContain(notSaid);
     }
+
+    @Test
+    void twoFoldersNamedDockerAreNotOneGroup(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(
+                        Files.createDirectories(folder.resolve("blog/docker")).resolve("compose.yaml"),
+                        "services: {api: {image: i}}")
+                .toString();
+        CommandRun.of(door, "deploy", "-f", file, "--dry-run");
+        assertThat(door.asked)
+                .anyMatch(request -> request.text().contains("\"SLIPWAY_COMPOSE_FOLDER\":\"blog/docker\""));
+        edgeServes("/docker/api", "'SLIPWAY_COMPOSE_FOLDER':'shop/docker'");
+        assertThat(CommandRun.of(door, "deploy", "-f", file, "--dry-run").err())
+                .contains("from the folder shop/docker, and this is blog/docker");
+        assertThat(CommandRun.of(door, "deploy", "-f", file, "--dry-run", "--group", "/docker")
+                        .err())
+                .doesNotContain("from the folder");
+    }
+
+    @Test
+    void aSetUpStepThatHasBeenAJobStaysOne() {
+        String file = WEB + "  seed: {image: i}";
+        answer("GET /slipway/v1/volumes", 200, "{'named':true}");
+        assertThat(CommandRun.withInput(door, file, "import", "-").out()).doesNotContain("releaseJobs");
+        answer("GET /v1/jobs", 200, "[{'id':'store.seed'}]");
+        assertThat(CommandRun.withInput(door, file, "import", "-").out()).contains("releaseJobs");
+    }
 }

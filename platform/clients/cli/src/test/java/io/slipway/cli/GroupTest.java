@@ -89,4 +89,29 @@ class GroupTest {
                 .isZero();
         assertThat(updates).isOne();
     }
+
+    @Test
+    void warnsIfMoreInstancesDoNotFit() {
+        door.on(
+                "POST /slipway/v1/capacity/fit",
+                200,
+                "{\"workloads\":[{\"summary\":\"too big\",\"reasons\":[\"the quota\"]}]}");
+        assertThat(CommandRun.of(door, "group", "scale", "shop", "0.5").err()).isEmpty();
+        assertThat(CommandRun.of(door, "group", "scale", "shop", "10").err()).contains("warning: too big", "the quota");
+        assertThat(door.bodies("POST /slipway/v1/capacity/fit"))
+                .singleElement()
+                .asString()
+                .contains("\"instances\":20", "\"instances\":30");
+    }
+
+    @Test
+    void theLogOfAGroupNamesTheAppOfEachLine() {
+        door.on(
+                "GET /slipway/v1/logs",
+                200,
+                "{\"tasks\":1,\"lines\":[{\"task\":\"shop_web.instance-abcd._app.1\",\"stream\":\"stdout\",\"text\":\"hi\"}]}");
+        assertThat(CommandRun.of(door, "group", "log", "shop").out()).contains(" web abcd.1 stdout | hi");
+        assertThat(CommandRun.of(door, "app", "log", "shop", "--grep", "hi").out())
+                .contains(" web abcd.1 ");
+    }
 }

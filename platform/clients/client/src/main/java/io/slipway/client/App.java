@@ -34,7 +34,12 @@ public record App(Json json) {
 
     /** How many instances it should have now: {@link #instances}, or its number of nodes if it runs on every node. */
     public int wanted() {
-        return (int) json.at("coverage", "nodes").number(instances());
+        return (int) json.at("coverage", "nodes").number(instances() - ended());
+    }
+
+    /** How many instances have ended, as the app allows. They are no part of {@link #wanted}. */
+    public int ended() {
+        return (int) json.get("instancesEnded").number(0);
     }
 
     /** If it runs on every node: why instances keep an earlier version. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 /** Groups of apps: {@code /v2/groups}. Thread-safe. */
 public final class Groups {
     private static final String GROUPS = "/v2/groups";
+    private static final String TIMELINES = "/slipway/v1/groups";
 
     private final ApiClient api;
 
@@ -24,6 +25,70 @@ public final class Groups {
             }
             throw e;
         }
+    }
+
+    /** One change of a group. */
+    public record Version(Json json) {
+        /** Its time. */
+        public String version() {
+            return json.get("version").text("");
+        }
+
+        /** The commit that its release has recorded. */
+        public Optional<String> commit() {
+            return json.get("commit").text();
+        }
+
+        /** The apps and pods that it has changed. */
+        public List<MemberChange> changes() {
+            return json.get("changes").items().stream()
+                    .map(one -> new MemberChange(
+                            one.get("id").text(""),
+                            one.get("first").flag(false),
+                            one.get("fields").texts()))
+                    .toList();
+        }
+    }
+
+    /**
+     * What has changed in one app or pod.
+     *
+     * @param first whether this is its oldest known version
+     * @param fields none for a restart
+     */
+    public record MemberChange(String id, boolean first, List<String> fields) {}
+
+    /** What a rollback would do. */
+    public record Rollback(Json json) {
+        /** The version that it goes back to. */
+        public String version() {
+            return json.get("version").text("");
+        }
+
+        /** The definitions for {@link Releases#begin}. */
+        public List<Json> apps() {
+            return json.get("apps").items();
+        }
+
+        /** A sentence for each app or pod that keeps its present version, although it was different. */
+        public List<String> kept() {
+            return json.get("kept").items().stream()
+                    .map(one -> one.get("id").text("") + " stays as it is, because "
+                            + one.get("reason").text(""))
+                    .toList();
+        }
+    }
+
+    /** The changes of the group's apps and pods, newest first. Scaling is left out. */
+    public List<Version> history(String id) {
+        return api.get(Paths.below(TIMELINES, id) + "/history").get("versions").items().stream()
+                .map(Version::new)
+                .toList();
+    }
+
+    /** Plans a rollback to a version of {@link #history}, or with an empty one to the previous. Changes nothing. */
+    public Rollback planRollback(String id, String version) {
+        return new Rollback(api.get(Paths.below(TIMELINES, id) + "/rollback?to=" + Paths.value(version)));
     }
 
     /** Creates a group with its apps. */

@@ -31,6 +31,11 @@ public final class Logs {
             return new Search(Map.of("app", id));
         }
 
+        /** In all apps, pods and jobs below a path. */
+        public static Search ofGroup(String path) {
+            return new Search(Map.of("group", path));
+        }
+
         /** In all runs of a job. */
         public static Search ofJob(String id) {
             return new Search(Map.of("job", id));

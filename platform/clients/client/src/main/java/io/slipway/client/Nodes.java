@@ -156,6 +156,11 @@ public final class Nodes {
         return executors(agentId).map(executor -> executor.get("id").text("")).toList();
     }
 
+    /** Measures the machine of an agent together with its tasks. */
+    public NodeUsage measure(String agentId) {
+        return new NodeUsage(api.get("/agent/" + Paths.segment(agentId) + "/monitor/statistics?machine=true"));
+    }
+
     /** Measures the running tasks of an agent. */
     public List<TaskUsage> usage(String agentId) {
         return api.get("/agent/" + Paths.segment(agentId) + "/monitor/statistics").items().stream()

@@ -68,6 +68,7 @@ final class AgentRegistration {
                     agent,
                     conditions.pressures());
             agent.pressures(conditions.pressures());
+            offering.rescind(agent.id()); // open offers may have other attributes
             offering.review(agent);
         } else if (message instanceof FromAgent.Usage usage) {
             agent.usage(usage);

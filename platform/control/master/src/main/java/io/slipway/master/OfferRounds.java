@@ -93,8 +93,7 @@ final class OfferRounds {
         spare.forEach((id, resources) -> {
             Agent agent = state.connected(new AgentId(id));
             if (agent != null && !resources.isEmpty()) {
-                all.add(new OfferRound.Spare(
-                        agent.id(), agent.info().hostname(), agent.info().attributes(), resources));
+                all.add(new OfferRound.Spare(agent.id(), agent.info().hostname(), agent.attributes(), resources));
             }
         });
         return all;

@@ -114,7 +114,7 @@ final class Offering {
                 agent.info().hostname(),
                 grant.holder().role(),
                 grant.resources(),
-                agent.info().attributes(),
+                agent.attributes(),
                 state.tasks.executors(new FrameworkId(grant.holder().framework()), agent.id()),
                 state.maintenance.of(agent.info()),
                 reservations.claimedVolumes(grant.holder().framework(), agent.id()),
@@ -242,8 +242,7 @@ final class Offering {
             return "is down for maintenance";
         }
         if (!agent.pressures().isEmpty()) {
-            return "is low on "
-                    + agent.pressures().stream().map(Pressure::words).collect(Collectors.joining("; "));
+            return agent.pressures().stream().map(Pressure::predicate).collect(Collectors.joining("; "));
         }
         return state.addressProblems.get(Agent.address(agent.info()));
     }

@@ -82,7 +82,7 @@ final class Views {
                 .map(agent -> new Fleet.Member(
                         agent.id(),
                         agent.info().hostname(),
-                        agent.info().attributes(),
+                        agent.attributes(),
                         state.total(agent.info()),
                         offering.stateNotOffered(agent) == null))
                 .toList();

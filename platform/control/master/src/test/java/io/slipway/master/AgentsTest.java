@@ -442,4 +442,16 @@ class AgentsTest {
         framework.events.removeIf(Event.Update.class::isInstance);
         return task;
     }
+
+    @Test
+    void offersAnAgentWhoseEngineIsDownWithAMark() {
+        running("t1", aware);
+        aware.events.clear();
+        agent.send(new FromAgent.Conditions(List.of(new FromAgent.Pressure(FromAgent.Pressure.Kind.ENGINE, "down"))));
+        bench.pass(Duration.ofSeconds(1));
+        assertThat(aware.takeOffer().attributes().values()).containsKey("container-engine-down");
+        agent.send(new FromAgent.Conditions(List.of()));
+        bench.pass(Duration.ofSeconds(1));
+        assertThat(aware.takeOffer().attributes().values()).doesNotContainKey("container-engine-down");
+    }
 }

@@ -39,6 +39,8 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
             Duration.ofSeconds(30),
             UNHEALTHY,
             Duration.ofSeconds(10),
+            "node-closed",
+            Duration.ofSeconds(10),
             "vip-refused",
             Duration.ofSeconds(10),
             "bundle-incomplete",

@@ -8,11 +8,13 @@ import io.slipway.scheduler.deployment.DisruptionBudget;
 import io.slipway.scheduler.inplace.ImagePuller;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** How the scheduler reaches the components that its master starts after it. Thread-safe. */
 final class Connectors {
+    volatile Predicate<String> hasSecret = path -> true;
     volatile Probes probes = Probes.NONE;
     volatile ImagePuller puller = ImagePuller.NONE;
     volatile @Nullable JobRunner jobs;

@@ -42,6 +42,7 @@ import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.scheduler.tasks.Adoption;
+import io.slipway.scheduler.timeline.GroupTimeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -199,6 +201,11 @@ public final class Scheduler implements AutoCloseable {
                 engine::accessOfJob, job -> VolumeUsers.sharing(job, snapshot().volumes()));
     }
 
+    /** Who knows whether the secret with a path exists, for the rollback of a group. */
+    public void findSecretsWith(Predicate<String> exists) {
+        engine.connectors().hasSecret = exists;
+    }
+
     /** Who runs the jobs of releases. */
     public void runJobsWith(JobRunner runner) {
         engine.connectors().jobs = runner;
@@ -305,6 +312,12 @@ public final class Scheduler implements AutoCloseable {
         @Override
         public CompletableFuture<Deployment> deleteGroup(PathId group, boolean wipe, Options options) {
             return changeOnce(options, deployer -> new GroupOperations(deployer).deleteGroup(group, wipe, options));
+        }
+
+        @Override
+        public CompletableFuture<GroupTimeline> timeline(PathId group) {
+            return engine.submit(
+                    builder -> Decision.reply(new GroupTimeline(builder.core(), group, engine.connectors().hasSecret)));
         }
 
         @Override

@@ -194,6 +194,8 @@ public final class Components {
         Scheduler scheduler = context.shared().scheduler();
         scheduler.checkWith(new Probes(context.base().config().prometheus(), new TaskCommands(context.agents())));
         scheduler.runJobsWith(new ReleaseRuns(context.shared().jobs()));
+        var secrets = context.shared().secrets();
+        scheduler.findSecretsWith(path -> secrets.find(path).isPresent());
         scheduler.shareVolumesWith(context.shared().jobs().volumes());
         scheduler.pullWith(new AgentImages(context.agents(), context.shared().secrets()::find));
         return Started.serving(marathon(context)).withHealth(scheduler::health).withClose(scheduler::close);

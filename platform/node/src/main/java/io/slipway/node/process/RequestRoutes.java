@@ -29,7 +29,7 @@ public final class RequestRoutes {
     /** Whether programs send a request all the time: nodes, frameworks, load balancers, and followers of output. */
     static boolean isProtocol(PathTable paths, HttpRequest request) {
         return UNLOGGED.contains(paths.need(request))
-                || request.path().equals(SearchApi.PATH)
+                || request.path().startsWith(SearchApi.PATH)
                 || ServiceProxy.serves(request.path())
                 || request.path().endsWith("/api/v1/agent")
                 || request.path().endsWith("/api/v1/scheduler");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.slipway.testing.LongTest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 pipelines | pipelines | No pipeline is installed
                 builds | builds | No pool is installed
                 nodes | nodes | 127.0.0.3
-                topology | topology | /shop/cart × 2
+                topology | topology | /shop/cart
                 node | nodes/127.0.0.1 | free on that disk
                 node-log | nodes/127.0.0.1/-/log | ready at
                 vips | networking | /shop/web
@@ -335,5 +336,42 @@ abstract class UiPagesAndLimits extends UiPart {
         ui.sees("Without the largest node");
         ui.inspect("capacity");
         send("DELETE", "/v2/apps/collector?force=true", "");
+    }
+
+    @Test
+    @LongTest(seconds = 20, guards = "ui")
+    void aGroupHasVersionsAndOneLogAndItsNodeShowsWhatItUses() {
+        for (String word : List.of("first", "second")) {
+            send(
+                    "PUT",
+                    "/v2/apps/blog/web?force=true",
+                    "{'cmd':'echo " + word
+                            + " words; sleep 3600','cpus':0.1,'mem':32,'constraints':[['hostname','IS','127.0.0.1']]}");
+            ui.open("/ui/services/blog/-/logs");
+            ui.sees(word + " words");
+        }
+        ui.inspect("group-logs");
+        ui.click("Versions");
+        ui.sees("first version");
+        ui.inspect("group-versions");
+        Slipway.await(
+                "the deployment",
+                SOON,
+                () -> slipway.json("/v2/apps/blog/web").at("/app/deployments").isEmpty() ? true : null);
+        ui.ask("Roll back to this");
+        ui.sees("It runs no jobs");
+        ui.confirm("Roll back");
+        ui.seesStatus("Live");
+        assertThat(app("/blog/web").path("cmd").asText()).contains("first");
+        ui.open("/ui/service/blog/web");
+        ui.ask("Scale");
+        ui.field("Instances").fill("500");
+        ui.page().locator("dialog .note.wait").waitFor();
+        ui.picture("scale-forecast");
+        ui.open("/ui/nodes/127.0.0.1?sort=-memUsed");
+        ui.sees("% busy");
+        ui.sees("/blog/web");
+        ui.inspect("node-use");
+        send("DELETE", "/v2/groups/blog?force=true", "");
     }
 }

@@ -13,6 +13,7 @@ import io.slipway.agent.container.Freezer;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo.PortMapping;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -143,7 +145,7 @@ final class DockerContainer implements Container {
                 // Podman says that a container no longer runs as soon as it is asked to stop it.
                 if (!inspected.at("/State/Running").asBoolean()
                         && !inspected.at("/State/Status").asText().equals("stopping")) {
-                    return exit(inspected);
+                    return away ? withEngine(exit(inspected)) : exit(inspected);
                 }
                 away = false;
                 if (waited) {
@@ -186,6 +188,14 @@ final class DockerContainer implements Container {
     /** Ends early when the container has ended. */
     private void pause() throws InterruptedException {
         boolean unused = ended.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Servers end with 0 when their engine stops them. For an app that may end, that must not count as done. */
+    private ContainerExit withEngine(ContainerExit exit) {
+        boolean mayEnd = "true".equals(spec.environment().get("MARATHON_APP_LABEL_" + TaskInfo.MAY_END_LABEL));
+        return mayEnd && Objects.equals(exit.code(), 0)
+                ? new ContainerExit(null, null, "its container ended while the engine was down")
+                : exit;
     }
 
     private ContainerExit exit(JsonNode inspected) throws EngineException {

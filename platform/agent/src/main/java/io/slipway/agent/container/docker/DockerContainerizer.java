@@ -26,6 +26,7 @@ import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class DockerContainerizer implements Containerizer {
     private static final Logger LOG = LoggerFactory.getLogger(DockerContainerizer.class);
     private static final Duration CLEANUP_PERIOD = Duration.ofMinutes(1);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(20);
 
     /** With more at a time an engine is no faster, and its requests time out. */
     private static final int LAUNCHES_AT_ONCE = 4;
@@ -360,6 +362,19 @@ public final class DockerContainerizer implements Containerizer {
     public List<String> asUser(@Nullable String user, @Nullable Confinement confinement) {
         // A confined task may be any user in its image, but not on the machine.
         return processes.asUser(confinement == null ? user : confinement.user(), confinement);
+    }
+
+    /** An engine that no task has needed is left alone: it may be off on purpose, and a request can start it. */
+    @Override
+    public Optional<String> fault() {
+        try {
+            if (EngineSockets.wasUsed(settings.state())) {
+                int unused = engine.within(PING_TIMEOUT, Engine.Call.of("GET", "/_ping"), InputStream::read);
+            }
+            return Optional.empty();
+        } catch (EngineException e) {
+            return e.isNotFound() ? Optional.empty() : Optional.ofNullable(e.getMessage());
+        }
     }
 
     @Override

@@ -27,8 +27,20 @@ public record LogQuery(
      *
      * @param task with an owner the beginning of their ids, else a whole id; without both, the log of the agent
      * @param container of a pod; empty for all
+     * @param group whether the owner is a group, with all apps, pods and jobs at its path and below
      */
-    public record Tasks(Optional<TaskOwner> owner, String task, String container) {
+    public record Tasks(Optional<TaskOwner> owner, String task, String container, boolean group) {
+        /** Of one app, pod or job. */
+        public Tasks(Optional<TaskOwner> owner, String task, String container) {
+            this(owner, task, container, false);
+        }
+
+        /** Whether the tasks of this owner are meant. */
+        public boolean cover(TaskOwner other) {
+            return owner.filter(own -> own.equals(other) || (group && other.isWithin(own.path())))
+                    .isPresent();
+        }
+
         /** Whether the log of the agent itself is meant. */
         public boolean selectAgent() {
             return owner.isEmpty() && task.isEmpty();
@@ -36,8 +48,8 @@ public record LogQuery(
 
         /** All their ids begin with this. */
         public String idStart() {
-            return owner.map(one ->
-                            one.job() ? one.id() : one.path().substring(1).replace('/', '_'))
+            return owner.filter(any -> !group)
+                    .map(one -> one.job() ? one.id() : one.path().substring(1).replace('/', '_'))
                     .orElse(task);
         }
 
@@ -46,7 +58,7 @@ public record LogQuery(
             return owner.isEmpty()
                     ? id.equals(task)
                     : id.startsWith(task)
-                            && owner.equals(ownerOfId)
+                            && ownerOfId.filter(this::cover).isPresent()
                             && (container.isEmpty()
                                     || id.replaceFirst("\\.\\d+$", "").endsWith("." + container));
         }

@@ -90,7 +90,8 @@ public final class LogSearch {
                 .owner()
                 .or(() -> TaskOwner.ofTask(query.tasks().task()))
                 .filter(owner -> query.tasks().task().isEmpty() || tasks.isEmpty())
-                .flatMap(outputs::deletedUntil)
+                .flatMap(owner -> outputs.deletedUntil(
+                        one -> one.equals(owner) || query.tasks().cover(one)))
                 .ifPresent(time -> gap(
                         "deleted", "sandboxes of ended tasks, with lines up to " + time + ", have been deleted", time));
         return new LogResult(newest.lines(), newest.hasMore(), tasks.size(), gaps, cursor);

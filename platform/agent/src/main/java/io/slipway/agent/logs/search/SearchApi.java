@@ -10,6 +10,7 @@ import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -19,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 public final class SearchApi {
     /** Only for POST: the front door lets all users GET what it does not know of an agent. */
     public static final String PATH = "/logs/search";
+
+    /** For the query of a group. Agents before 0.3 answer 404 here; at {@link #PATH} they would find nothing. */
+    public static final String GROUP_PATH = PATH + "/group";
 
     private static final Duration TIME_MAX = Duration.ofSeconds(5);
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
@@ -40,10 +44,12 @@ public final class SearchApi {
 
     /** Adds its route. */
     public void register(Router router) {
-        router.on(
-                "POST",
-                PATH,
-                (request, path) -> CompletableFuture.supplyAsync(() -> answer(request), Blocking.THREADS));
+        for (String route : List.of(PATH, GROUP_PATH)) {
+            router.on(
+                    "POST",
+                    route,
+                    (request, path) -> CompletableFuture.supplyAsync(() -> answer(request), Blocking.THREADS));
+        }
     }
 
     private HttpResponse answer(HttpRequest request) {

@@ -254,4 +254,30 @@ class LogSearchTest {
                 .accepts("GRÖßE (1)")
                 .rejects("größe");
     }
+
+    @Test
+    void aGroupHasTheAppsAndJobsBelowItsPathAndNoOthers() throws IOException {
+        for (String task : List.of(
+                SECOND,
+                "shop_back_db.instance-3._app.1",
+                "shop.migrate_20260101000000abcde.1",
+                "shopping_web.instance-4._app.1",
+                "shop.x.instance-5._app.1",
+                "foreign")) {
+            node.write(task, "stdout", task.split("\\.instance|_2026", -1)[0] + "\n");
+        }
+        LogQuery group = new LogQuery(
+                new LogQuery.Tasks(Optional.of(TaskOwner.ofApp("shop")), "", "", true),
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                new LineFilter("", false, false),
+                100,
+                Optional.empty());
+        assertThat(run(group).lines())
+                .extracting(LogLine::text)
+                .containsExactly("shop_web", "shop_back_db", "shop.migrate");
+        node.deleteSandbox(SECOND);
+        assertThat(run(group).unsearched()).extracting(LogResult.Gap::cause).containsExactly("deleted");
+    }
 }

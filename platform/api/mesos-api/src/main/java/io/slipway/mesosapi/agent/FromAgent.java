@@ -53,9 +53,9 @@ public sealed interface FromAgent {
     }
 
     /**
-     * A resource that the machine is running out of.
+     * A resource that the machine is running out of, or a probe of the agent that fails.
      *
-     * @param words the available and the required amount, as a message
+     * @param words the available and the required amount, or what the agent cannot do, as a message
      */
     record Pressure(Kind kind, String words) {
         /** The type of resource pressure. */
@@ -65,7 +65,28 @@ public sealed interface FromAgent {
             /** Memory of the machine. */
             MEMORY,
             /** Process ids of the machine. */
-            PIDS
+            PIDS,
+            /** Inodes of the work folder's file system. */
+            INODES,
+            /** The agent cannot write a file in its work folder. */
+            WRITES,
+            /** The agent cannot start a process. */
+            PROCESSES,
+            /** The container engine does not answer. Tasks without an image can still start. */
+            ENGINE
+        }
+
+        /** Whether no task of any kind should be sent to the agent. */
+        public boolean closesAgent() {
+            return kind != Kind.ENGINE;
+        }
+
+        /** The rest of a sentence that begins with the agent, such as {@code is low on disk: ...}. */
+        public String predicate() {
+            return switch (kind) {
+                case DISK, MEMORY, PIDS, INODES -> "is low on " + words;
+                case WRITES, PROCESSES, ENGINE -> words;
+            };
         }
     }
 

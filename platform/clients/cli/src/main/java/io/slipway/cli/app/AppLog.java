@@ -3,10 +3,12 @@ package io.slipway.cli.app;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.App;
 import io.slipway.client.Logs;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,11 +52,23 @@ public final class AppLog extends ApiCommand {
             choice.chooseContainer(container);
         }
         OutputView view = new OutputView(context(), client(), options, noun().equals("pod") ? 50 : 20);
-        if (options.searches()) {
+        Optional<Deployed> present = noun().equals("pod") ? Optional.empty() : Deployed.find(client(), id);
+        if (present.isEmpty() && Apps.isGroup(client(), id)) {
+            view.search(
+                    Logs.Search.ofGroup(Apps.absolute(id))
+                            .with("task", choice.task())
+                            .with("container", choice.container()),
+                    json(),
+                    () -> {});
+            return;
+        }
+        if (options.searches()
+                || present.filter(one -> one.tasks().isEmpty() && new App(one.json()).ended() > 0)
+                        .isPresent()) {
             search(view);
             return;
         }
-        Deployed found = Deployed.get(client(), noun(), id);
+        Deployed found = present.orElseGet(() -> Deployed.get(client(), noun(), id));
         Predicate<String> chosen = choice.of(found);
         List<OutputView.Source> sources = sources(found, chosen);
         if (sources.isEmpty() && !options.follows()) {

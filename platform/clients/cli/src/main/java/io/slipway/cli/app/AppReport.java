@@ -92,6 +92,12 @@ public final class AppReport {
         StringBuilder text = new StringBuilder();
         if (app.instances() == 0) {
             text.append("stopped (0 instances requested)");
+        } else if (app.ended() > 0) {
+            text.append(app.ended())
+                    .append(" of ")
+                    .append(Format.count(app.instances(), "instance"))
+                    .append(" ended");
+            text.append(app.wanted() > 0 ? ", " + app.running() + " running" : "");
         } else {
             text.append(app.running()).append(" of ").append(Format.count(app.wanted(), "instance"));
             text.append(" running");

@@ -36,6 +36,9 @@ public final class AppScale extends ChangeCommand {
             throw CommandException.usage("INSTANCES " + instances + ": expected 0 or more");
         }
         Deployed found = Deployed.get(client(), noun(), id);
+        if (instances > found.instances()) {
+            new ScaleForecast(context(), client()).warn(() -> List.of(found.definition()), any -> instances);
+        }
         report(
                 found.scale(instances, force),
                 List.of(found.id()),

@@ -43,6 +43,14 @@ public final class Apps {
         return client.apps().find(id).or(() -> client.pods().findAsApp(id));
     }
 
+    /** Whether a group with apps or pods has this id. */
+    public static boolean isGroup(SlipwayClient client, String id) {
+        return client.groups()
+                .find(absolute(id))
+                .filter(group -> !GroupMembers.of(absolute(id), group).isEmpty())
+                .isPresent();
+    }
+
     /** The word for it in commands. */
     public static String noun(App app) {
         return app.isPod() ? "pod" : "app";
@@ -60,6 +68,10 @@ public final class Apps {
                     "'" + absolute(id) + "' is a pod; this command needs an upgraded cluster for pods.");
         }
         List<String> ids = client.apps().list().stream().map(App::id).toList();
+        if (ids.stream().anyMatch(one -> one.startsWith(absolute(id) + "/"))) {
+            return new CommandException("there is no app '" + absolute(id)
+                    + "', but a group. 'slipway group' has history, rollback, log and scale for all its apps.");
+        }
         String hint = Suggestions.nearest(absolute(id), ids)
                 .map(near -> " Did you mean '" + near + "'?")
                 .orElse(

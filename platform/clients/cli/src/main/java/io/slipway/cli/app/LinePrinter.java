@@ -60,13 +60,28 @@ final class LinePrinter {
     /** @param named whether to say which task wrote it */
     void print(Logs.Line line, boolean named) {
         if (form == Form.LABELLED) {
-            terminal.line(line.time().map(TIME::format).orElse("(no time)") + (line.approximate() ? "~" : " ")
-                    + (named ? " " + shortName(line.task()) : "") + " " + line.stream() + " | "
-                    + EscapedText.output(line.text()));
+            printLabelled(line, named ? " " + shortName(line.task()) : "");
             return;
         }
         Consumer<String> to = form == Form.SEPARATE && line.stream().equals("stderr") ? terminal::note : terminal::line;
         (line.text() + "\n").lines().forEach(text -> to.accept(named ? line.task() + " | " + text : text));
+    }
+
+    /** Prints a line of a group, with the name that its app, pod or job has there. */
+    void printInGroup(Logs.Line line, String group) {
+        String owner = ownerOf(line.task()).replaceFirst("^" + Pattern.quote(group) + "/?(?=.)", "");
+        printLabelled(line, " " + owner + " " + shortName(line.task()));
+    }
+
+    /** The ids of tasks begin with the path: that of an app with underscores, that of a job with dots. */
+    private static String ownerOf(String task) {
+        String app = task.replaceFirst("(\\.instance-|\\.marathon-|@).*", "");
+        return "/" + (app.equals(task) ? task.replaceFirst("_.*", "").replace('.', '/') : app.replace('_', '/'));
+    }
+
+    private void printLabelled(Logs.Line line, String name) {
+        terminal.line(line.time().map(TIME::format).orElse("(no time)") + (line.approximate() ? "~" : " ") + name + " "
+                + line.stream() + " | " + EscapedText.output(line.text()));
     }
 
     /** What tells it from the other tasks of its app, pod or job. */

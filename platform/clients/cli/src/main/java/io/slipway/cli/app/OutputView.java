@@ -113,7 +113,9 @@ public final class OutputView {
 
     /** @param checkExists throws if there is no such app, pod or job; the output of a removed one can be searched */
     public void search(Logs.Search tasks, boolean json, Runnable checkExists) {
-        Logs.Search search = options.narrow(tasks);
+        Logs.Search search = options.searches()
+                ? options.narrow(tasks)
+                : options.narrow(tasks).with("limit", String.valueOf(count));
         Logs.Page first = find(search);
         if (first.tasks() == 0) {
             checkExists.run();
@@ -124,8 +126,8 @@ public final class OutputView {
             checkComplete();
             return;
         }
-        print(first);
-        if (first.more() && !first.lines().isEmpty()) {
+        print(first, search);
+        if (options.searches() && first.more() && !first.lines().isEmpty()) {
             note("these are the newest " + first.lines().size()
                     + " lines; for older ones raise --lines, or use --until "
                     + first.lines().get(0).time().orElseThrow().plusMillis(1));
@@ -137,7 +139,7 @@ public final class OutputView {
             Logs.Page next = client.logs()
                     .next(search.with("limit", String.valueOf(Logs.LINES_MAX)), Objects.requireNonNull(page.get()));
             page.set(next);
-            print(next);
+            print(next, search);
             return next.more();
         });
     }
@@ -156,10 +158,17 @@ public final class OutputView {
         }
     }
 
-    private void print(Logs.Page page) {
+    private void print(Logs.Page page, Logs.Search search) {
+        String group = search.parameters().get("group");
         page.lines().stream()
                 .filter(line -> !options.follow || !line.unfinished())
-                .forEach(line -> printer.print(line, true));
+                .forEach(line -> {
+                    if (group == null) {
+                        printer.print(line, true);
+                    } else {
+                        printer.printInGroup(line, group);
+                    }
+                });
         page.unsearched().forEach(this::missing);
     }
 

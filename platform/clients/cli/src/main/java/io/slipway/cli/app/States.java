@@ -21,7 +21,7 @@ public final class States {
     static State of(Overview.Service service) {
         String detail = service.reason().isEmpty() ? service.progress() : service.reason();
         State.Level level = switch (service.status()) {
-            case "running" -> State.Level.GOOD;
+            case "running", "ended" -> State.Level.GOOD;
             case "failing", "unavailable" -> State.Level.BAD;
             default -> State.Level.PENDING;
         };

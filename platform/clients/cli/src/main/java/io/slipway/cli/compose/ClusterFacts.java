@@ -3,6 +3,7 @@ package io.slipway.cli.compose;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.InstalledPackage;
+import io.slipway.client.Job;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * What a Compose application finds in a cluster. See {@link Target} for the meanings.
  *
  * @param present the apps that an earlier deployment has put into the group
+ * @param jobs the ids of all jobs
  * @param registry host and port of the package {@code registry}
  * @param nodeWith finds the host whose engine has a volume
  */
@@ -35,6 +37,7 @@ record ClusterFacts(
         boolean local,
         boolean confined,
         List<App> present,
+        List<String> jobs,
         Optional<Target.Edge> edge,
         Optional<String> registry,
         List<Node> nodes,
@@ -48,6 +51,7 @@ record ClusterFacts(
                 options.group(project, List.of()),
                 false,
                 false,
+                List.of(),
                 List.of(),
                 Optional.of(edge(Json.object(), options.hosts())),
                 Optional.empty(),
@@ -73,6 +77,9 @@ record ClusterFacts(
                 local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
                 present,
+                ifOffered(client.jobs()::list, List.<Job>of()).stream()
+                        .map(Job::id)
+                        .toList(),
                 installed(client, packages, "edge")
                         .map(app -> edge(app.json().get("env"), hosts(options, present, app))),
                 installed(client, packages, "registry")

@@ -81,6 +81,12 @@ record ClusterTarget(
     }
 
     @Override
+    public boolean needsJob(String id) {
+        return !facts.volumes().hasNames()
+                || facts.jobs().contains(id.substring(1).replace('/', '.'));
+    }
+
+    @Override
     public double total(String resource) {
         return facts.nodes().stream().mapToDouble(node -> node.total(resource)).sum();
     }

@@ -37,6 +37,7 @@ public final class ComposeDeployment {
     private final ClusterFacts facts;
     private final Translation translation;
     private final Request request;
+    private final ProjectFolder folder;
 
     /**
      * What the user has asked for.
@@ -65,6 +66,10 @@ public final class ComposeDeployment {
         Notes notes = new Notes();
         Project project = request.options.read(context, request.files, request.variables, notes);
         facts = patience.retry(() -> ClusterFacts.of(client, project, request.options));
+        folder = new ProjectFolder(project, facts.present());
+        if (!request.options.namesGroup()) {
+            folder.requireOwn(facts.group());
+        }
         if (!facts.local()
                 && project.services().size() > 1
                 && !patience.retry(() -> ClusterFacts.ifOffered(client::servesDns, true))) {
@@ -180,7 +185,8 @@ public final class ComposeDeployment {
     /** The group, with the lines of the Compose files. */
     public Definition definition() {
         return new Definition(
-                translation.group(), path -> translation.place(path).toString());
+                folder.labelled(translation.group()),
+                path -> translation.place(path).toString());
     }
 
     /** Adds the lines of the files to the refusal of a policy. */
@@ -213,7 +219,7 @@ public final class ComposeDeployment {
                                 .isPresent())
                         .ifPresent(app -> context.terminal()
                                 .note(id + " has ended without an error, and is restarted. If it is meant to run once,"
-                                        + " give it 'x-slipway: {job: true}'."));
+                                        + " give it 'restart: on-failure'."));
             } catch (ClientException e) {
                 return; // the failure of the release is what the user has to see
             }

@@ -122,12 +122,16 @@ public final class ComposeOptions {
         return ownPaths.get(0) + id;
     }
 
+    boolean namesGroup() {
+        return group != null;
+    }
+
     List<String> hosts() {
         return hosts;
     }
 
     void report(Context context, Notes notes) {
-        notes.lines().forEach(line -> context.terminal().note("slipway: warning: " + line + "."));
+        notes.summary().forEach(line -> context.terminal().note("slipway: warning: " + line + "."));
         if (strict && !notes.lines().isEmpty()) {
             throw CommandException.usage("--strict allows no warnings; nothing was deployed.");
         }

@@ -180,7 +180,7 @@ public final class DeployCommand extends ApiCommand {
             if (List.of(ReleaseRunner.FAILED, ReleaseRunner.TIMED_OUT).contains(e.exitCode())) {
                 deployment.reportEnded();
             } else if (e.exitCode() == ReleaseRunner.ROLLED_BACK && deployment.isFirst()) {
-                terminal().note("If a service is meant to run once and end, give it 'x-slipway: {job: true}'.");
+                terminal().note("If a service is meant to run once and end, give it 'restart: on-failure'.");
             }
             throw e;
         }

@@ -48,6 +48,10 @@ record Group(Json json) {
         return GroupMembers.of(id(), json);
     }
 
+    List<Json> definitions() {
+        return Stream.concat(below("apps"), below("pods")).toList();
+    }
+
     List<App> apps() {
         return below("apps").map(App::new).toList();
     }

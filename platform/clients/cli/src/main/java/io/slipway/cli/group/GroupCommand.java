@@ -1,5 +1,7 @@
 package io.slipway.cli.group;
 
+import io.slipway.cli.deploy.GroupHistory;
+import io.slipway.cli.deploy.GroupRollback;
 import picocli.CommandLine.Command;
 
 /** The noun. */
@@ -13,6 +15,9 @@ import picocli.CommandLine.Command;
             GroupAdd.class,
             GroupUpdate.class,
             GroupScale.class,
+            GroupLog.class,
+            GroupHistory.class,
+            GroupRollback.class,
             GroupRemove.class
         })
 public final class GroupCommand {}

@@ -1,6 +1,7 @@
 package io.slipway.cli.group;
 
 import io.slipway.cli.app.ChangeCommand;
+import io.slipway.cli.app.ScaleForecast;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
@@ -37,6 +38,8 @@ final class GroupScale extends ChangeCommand {
             throw CommandException.usage("FACTOR " + factor + ": expected 0 or more");
         }
         Group group = Group.get(client(), id);
+        new ScaleForecast(context(), client()).warn(group::definitions, now ->
+                (int) Math.ceil(factor.multiply(BigDecimal.valueOf(now)).doubleValue()));
         report(
                 client().groups().update(group.id(), Json.object().with("scaleBy", Json.of(factor)), force),
                 group.members(),

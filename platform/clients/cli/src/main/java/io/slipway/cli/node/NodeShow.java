@@ -37,11 +37,14 @@ final class NodeShow extends ApiCommand {
         Optional<Capacity.Load> load = client().capacity().report("", Duration.ofDays(1)).nodes().stream()
                 .filter(one -> one.id().equals(node.id()))
                 .findFirst();
-        List<Json> tasks = client().overview().tasks(node.id());
+        PresentLoad present = PresentLoad.of(context(), client(), node);
+        Json machine = present.machine();
+        List<Json> tasks = present.addTo(client().overview().tasks(node.id()));
         if (json()) {
             terminal()
                     .json(node.json()
                             .with("load", load.map(Capacity.Load::json).orElse(Json.object()))
+                            .with("machine", machine)
                             .with("tasks", Json.array(tasks)));
             return;
         }
@@ -50,6 +53,13 @@ final class NodeShow extends ApiCommand {
                         + NodeList.state(node, client().overview().nodeStates()));
         if (!node.notOffered().isEmpty()) {
             terminal().line("It gets no new tasks: " + node.notOffered());
+        }
+        if (machine.isObject()) {
+            terminal()
+                    .line("The whole machine now uses "
+                            + Math.round(100 * machine.get("cpuShare").decimal(0)) + " % of its CPUs, and "
+                            + Format.mebibytes(machine.get("memUsed").decimal(0)) + " of "
+                            + Format.mebibytes(machine.get("mem").decimal(0)) + " of memory.");
         }
         Table amounts = new Table("", "TOTAL", "BOOKED", "USED");
         amounts.row(amounts("CPUs", "cpus", node, load)).row(amounts("Memory", "mem", node, load));
@@ -74,12 +84,20 @@ final class NodeShow extends ApiCommand {
             terminal().line("It runs no task.");
             return;
         }
-        Table table = new Table("TASK", "STATE", "CPUS", "MEM");
+        Table table = new Table("TASK", "STATE", "CPUS BOOKED", "MEM BOOKED", "CPUS USED", "MEM USED");
         tasks.forEach(task -> table.row(
                 task.get("id").text(""),
                 task.get("status").text(""),
                 Format.decimal(task.get("cpus").decimal(0)),
-                Format.mebibytes(task.get("mem").decimal(0))));
+                Format.mebibytes(task.get("mem").decimal(0)),
+                task.get("cpusUsed")
+                        .number()
+                        .map(used -> Format.decimal(used.doubleValue()))
+                        .orElse("-"),
+                task.get("memUsed")
+                        .number()
+                        .map(used -> Format.mebibytes(used.doubleValue()))
+                        .orElse("-")));
         table.print(terminal());
     }
 }

@@ -8,14 +8,18 @@ import io.slipway.yaml.Yaml;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Collects what is not done as a file says. */
 public final class Notes {
+    private static final String DATA_AT_RISK = "DATA AT RISK: ";
+
     private final Set<Note> notes =
             new TreeSet<>(Comparator.comparing((Note note) -> note.place().file())
                     .thenComparingInt(note -> note.place().line())
@@ -111,6 +115,28 @@ public final class Notes {
                                         .orElse(""));
             }
         });
+    }
+
+    /** As {@link #add}, for a difference that can cost data. */
+    public void addDataRisk(Yaml about, String text) {
+        add(about, DATA_AT_RISK + text);
+    }
+
+    /** As {@link #lines}, for a terminal: equal notes are one line, and those about data come last. */
+    public List<String> summary() {
+        return notes.stream()
+                .collect(Collectors.groupingBy(Note::text, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(equal -> equal.get(0).text().startsWith(DATA_AT_RISK)))
+                .map(Notes::folded)
+                .toList();
+    }
+
+    private static String folded(List<Note> equal) {
+        String others =
+                equal.stream().skip(1).map(note -> note.place().toString()).collect(Collectors.joining(", "));
+        return equal.get(0).place() + ": " + equal.get(0).text() + (others.isEmpty() ? "" : " (also " + others + ")");
     }
 
     /** Each as {@code file:line: text}, in the order of the files. */

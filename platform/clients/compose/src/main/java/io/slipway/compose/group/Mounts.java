@@ -124,7 +124,7 @@ record Mounts(
                                 + path,
                         service.yaml());
             } else {
-                notes.add(
+                notes.addDataRisk(
                         service.yaml(),
                         "its data below " + path
                                 + " is lost whenever it restarts; a named volume keeps"
@@ -271,12 +271,12 @@ record Mounts(
                                         ? ". With 'copy' the service has the files of its build"
                                         : "; or build the files into the image"));
             }
-            notes.add(
+            notes.addDataRisk(
                     mount.at(),
                     cause + ". It is not mounted: the service has the files of its build, and"
                             + " what it writes there is not kept");
         } else if (mayWrite && code) {
-            notes.add(
+            notes.addDataRisk(
                     mount.at(),
                     mount.path() + " gets a copy, and nothing written there is kept; add :ro,"
                             + " or use a named volume for data");

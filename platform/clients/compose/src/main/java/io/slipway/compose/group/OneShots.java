@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells the services that run to their end. Compose needs no declaration of that, but an app would be restarted. */
+/**
+ * Tells the services that run to their end. A job runs in each release, which waits for it. Any other is an app that
+ * may end, and works as a service for as long as it does not.
+ */
 final class OneShots {
     private static final Pattern NAME =
             Pattern.compile("(.*-)?(init(db|iali[sz]er)?|setup|migrat(e|or|ions?)|seed(er)?|create-?(bucket|topic)s?)"
@@ -17,10 +20,32 @@ final class OneShots {
     private static final Pattern IMAGE = Pattern.compile("mc|flyway|liquibase|migrate|dbmate|hello-world");
     private static final Pattern ENDLESS = Pattern.compile("tail -[fF]|sleep inf|while (true|:)|watch|worker|cron");
 
+    /** Only these have to be done before the new code starts. */
+    private static final Pattern MIGRATION =
+            Pattern.compile("(.*-)?migrat(e|or|ions?)|migrate-.*|flyway|liquibase|dbmate");
+
     private OneShots() {}
 
-    /** Their names. Each one that the file does not declare gets a note. */
-    static Set<String> of(Project project, Notes notes) {
+    /** Whether the file says that a service stays ended, or is silent about one that looks like a set-up step. */
+    static boolean staysEnded(Service service) {
+        String restart = service.get("deploy", "restart_policy", "condition")
+                .text(service.get("restart").text());
+        return restart.isEmpty() ? isSetUpStep(service) : restart.matches("no|none|false|on-failure.*");
+    }
+
+    static boolean isSetUpStep(Service service) {
+        return service.get(Service.EXTENSION, "job").isNull()
+                && isNamedSo(service.name(), service.yaml())
+                && mayEnd(service.yaml());
+    }
+
+    private static boolean isMigration(String name, Yaml service) {
+        return Stream.of(Ids.of(name), ImageFacts.shortName(service.get("image").text()))
+                .anyMatch(MIGRATION.asMatchPredicate());
+    }
+
+    /** The names of the jobs. Each one that the file does not declare gets a note. */
+    static Set<String> of(Project project, Target target, Notes notes) {
         Set<String> jobs = new HashSet<>();
         Set<String> likely = new HashSet<>();
         project.services().forEach((name, service) -> {
@@ -30,6 +55,7 @@ final class OneShots {
                     || service.get("deploy", "mode").text().equals("replicated-job")) {
                 jobs.add(name);
             } else if (said.isNull()
+                    && (isMigration(name, service) || target.needsJob(Service.id(target, name, service)))
                     && isNamedSo(name, service)
                     && mayEnd(service)
                     && !Service.isAwaited(project, name, Service.HEALTHY)) {

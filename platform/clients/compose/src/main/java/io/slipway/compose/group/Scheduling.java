@@ -31,16 +31,7 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
         notes.attempt(() -> resources(deploy.get("resources")));
         notes.attempt(() -> placement(deploy.get("placement")));
         notes.others(deploy.get("restart_policy"), "condition");
-        for (Yaml restart : List.of(service.get("restart"), deploy.get("restart_policy", "condition"))) {
-            if (!restart.text().matches(service.isJob() ? "|no|none|false" : "|always|unless-stopped|any")) {
-                notes.add(
-                        restart,
-                        service.isJob()
-                                ? "it is not restarted: if it fails, the release fails"
-                                : "it is restarted whenever it ends; to run it once in each release"
-                                        + ", add 'x-slipway: {job: true}'");
-            }
-        }
+        restart(either(deploy.get("restart_policy", "condition"), "restart"));
         if (!service.isJob()) {
             instances(deploy);
         } else if (Quantities.count(service.replicas(), 1) != 1) {
@@ -68,6 +59,27 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
                                 + "; their limits stay");
             }
         });
+    }
+
+    private void restart(Yaml restart) {
+        if (service.isJob()) {
+            if (!restart.text().matches("|no|none|false")) {
+                notes.add(restart, "it is not restarted: if it fails, the release fails");
+            }
+            return;
+        }
+        boolean counted = !service.get("deploy", "mode").text().equals("global")
+                && !service.get(Service.EXTENSION).has("autoscale");
+        if (counted && OneShots.staysEnded(service)) {
+            draft.label("SLIPWAY_MAY_END", "true", restart);
+            if (!target.volumes().hasNames()) {
+                notes.add(restart, "it is restarted whenever it ends, until the cluster is upgraded and finalized");
+            } else if (!restart.text().matches("|on-failure")) {
+                notes.add(restart, "it stays ended after the exit code 0, but is restarted after every failure");
+            }
+        } else if (!restart.text().matches("|always|unless-stopped|any")) {
+            notes.add(restart, "it is restarted whenever it ends");
+        }
     }
 
     private void instances(Yaml deploy) {

@@ -29,11 +29,11 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
     static final String COMPLETED = "service_completed_successfully";
 
     /** All services, each after those that it needs. */
-    static List<Service> allOf(Project project, String group, Notes notes) {
-        Set<String> jobs = notes.attempt(() -> OneShots.of(project, notes), Set::of);
+    static List<Service> allOf(Project project, Target target, Notes notes) {
+        Set<String> jobs = notes.attempt(() -> OneShots.of(project, target, notes), Set::of);
         Map<String, Service> waiting = new LinkedHashMap<>();
         project.services().forEach((name, yaml) -> {
-            String id = group + "/" + Ids.ofApp(yaml.get(EXTENSION, "id").text(name));
+            String id = id(target, name, yaml);
             Service other = waiting.put(
                     id,
                     new Service(
@@ -70,6 +70,10 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
             waiting.remove(next.id);
         }
         return List.copyOf(ordered.values());
+    }
+
+    static String id(Target target, String name, Yaml yaml) {
+        return target.group() + "/" + Ids.ofApp(yaml.get(EXTENSION, "id").text(name));
     }
 
     /** Whether another service waits for this condition of it. */

@@ -21,6 +21,11 @@ public interface Target {
     /** The definitions of the apps that earlier deployments have put into the group. */
     List<Json> present();
 
+    /** Whether a set-up step with this id must be a job: it has been one, or the cluster cannot let an app end. */
+    default boolean needsJob(String id) {
+        return false;
+    }
+
     /** How much {@code cpus} or {@code mem} all its agents have. */
     double total(String resource);
 

@@ -46,6 +46,7 @@ public final class Translation {
     private final List<Json> apps = new ArrayList<>();
     private final List<WantedVolume> wanted = new ArrayList<>();
     private final Set<String> replaced = new TreeSet<>();
+    private final List<Service> portless = new ArrayList<>();
     private final List<Json> jobs = new ArrayList<>();
     private final List<PublishedPort> published = new ArrayList<>();
 
@@ -53,7 +54,7 @@ public final class Translation {
         this.project = project;
         this.target = target;
         this.notes = notes;
-        this.services = Service.allOf(project, target.group(), notes);
+        this.services = Service.allOf(project, target, notes);
         this.mentions = notes.attempt(() -> new Mentions(services), () -> new Mentions(List.of()));
     }
 
@@ -125,6 +126,15 @@ public final class Translation {
         List<Draft> drafts = services.stream()
                 .map(service -> notes.attempt(() -> draft(service), () -> new Draft(service)))
                 .toList();
+        if (!portless.isEmpty()) {
+            notes.add(
+                    portless.get(0).yaml(),
+                    portless.stream()
+                                    .map(Service::name)
+                                    .collect(Collectors.joining("', '", "no port of '", "' is known"))
+                            + ", so others cannot reach " + (portless.size() == 1 ? "it" : "them")
+                            + "; if they do, add 'expose'");
+        }
         if (target.isLocal() && !target.isConfined()) {
             Scheduling.fitOnLaptop(drafts, target, project.model().get("services"), notes);
         }
@@ -178,7 +188,9 @@ public final class Translation {
         notes.attempt(() -> settings.translate(image, Service.isAwaited(project, service.name(), Service.HEALTHY)));
         settings.nameServers(
                 services.size() == 1 || service.get("network_mode").text().equals("host"));
-        if (services.stream().anyMatch(other -> other.isJob() && other.needs().contains(service.name()))) {
+        if (services.stream()
+                .anyMatch(other -> (other.isJob() || OneShots.isSetUpStep(other))
+                        && other.needs().contains(service.name()))) {
             settings.awaitDatabase(image);
         }
         notes.attempt(new Scheduling(service, draft, target, notes)::translate);
@@ -192,10 +204,7 @@ public final class Translation {
                 && notes.errors().isEmpty()
                 && services.size() > 1
                 && draft.get("container/portMappings").equals(Json.array(List.of()))) {
-            notes.add(
-                    service.yaml(),
-                    "no port of '" + service.name()
-                            + "' is known, so others cannot reach it; if they do, add 'expose'");
+            portless.add(service);
         }
 
         order(service, draft);

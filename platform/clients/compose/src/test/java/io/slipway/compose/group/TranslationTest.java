@@ -381,12 +381,16 @@ class TranslationTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "db_init: {image: postgres, command: psql} | 1", "migrations: {image: i, restart: on-failure} | 1",
-                        "buckets: {image: minio/mc} | 1",
-                "cassandra-seed: {image: cassandra} | 0", "setup: {image: i, ports: [80]} | 0",
-                        "setup: {image: i, restart: always} | 0",
-                "setup: {image: i, command: tail -f /dev/null} | 0", "setup: {image: i, x-slipway: {job: false}} | 0",
-                        "worker: {image: i} | 0"
+                "db_init: {image: postgres, command: psql} | 0",
+                "migrations: {image: i, restart: on-failure} | 1",
+                "schema: {image: flyway/flyway} | 1",
+                "create-order: {image: i} | 0",
+                "cassandra-seed: {image: cassandra} | 0",
+                "setup: {image: i, ports: [80]} | 0",
+                "setup: {image: i, restart: always} | 0",
+                "setup: {image: i, command: tail -f /dev/null} | 0",
+                "setup: {image: i, x-slipway: {job: false}} | 0",
+                "worker: {image: i} | 0"
             })
     void takesAServiceThatLooksLikeOneForAJobAndSaysSo(String service, int jobs) {
         assertThat(translate(LAPTOP, "a: {image: i}\n" + service)
@@ -403,7 +407,7 @@ class TranslationTest {
     void aJobWaitsUntilItsDatabaseListens() {
         assertThat(apps(LAPTOP, "a: {image: mysql}\nb: {image: mysql}\nseed: {image: i, depends_on: [a]}"))
                 .map(app -> app.get("healthChecks").items().size())
-                .containsExactly(1, 0);
+                .containsExactly(1, 0, 0);
     }
 
     @Test
@@ -525,5 +529,34 @@ class TranslationTest {
         assertThat(app(deployed, "volumes: ['./state:/two']"))
                 .contains("/two,mode:RW,named:{name:folder.state")
                 .doesNotContain("/one");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "load: {image: i, restart: 'no'} | true",
+                "api: {image: i, restart: on-failure, ports: [80]} | true",
+                "load: {image: i, deploy: {restart_policy: {condition: none}}} | true",
+                "user-setup: {image: i} | true",
+                "buckets: {image: minio/mc} | true",
+                "setup: {image: i, restart: always} | false",
+                "each: {image: i, restart: 'no', deploy: {mode: global}} | false",
+                "worker: {image: i} | false"
+            })
+    void aServiceThatMayEndIsAnAppWithALabel(String service, boolean mayEnd) {
+        assertThat(plain(apps(LAPTOP, "a: {image: i}\n" + service).get(1)).contains("SLIPWAY_MAY_END:true"))
+                .isEqualTo(mayEnd);
+    }
+
+    @Test
+    void equalWarningsAreOneLineAndThoseAboutDataComeLast() {
+        translate(INSTALLED, "db: {image: mysql, scale: 2}\na: {image: i, develop: {}}\nb: {image: i, develop: {}}");
+        assertThat(notes.summary())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("'develop'").endsWith("(also c.yaml:4)"),
+                        line -> assertThat(line).contains("no port of 'a', 'b' is known"),
+                        line -> assertThat(line).startsWith("c.yaml:2: DATA AT RISK"));
     }
 }

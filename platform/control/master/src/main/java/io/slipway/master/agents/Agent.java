@@ -1,9 +1,12 @@
 package io.slipway.master.agents;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.FromAgent.Pressure;
+import io.slipway.resources.Attributes;
+import io.slipway.resources.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,9 +74,18 @@ public final class Agent {
         pressures = List.copyOf(reported);
     }
 
-    /** The resources of its machine that are low. */
+    /** The pressures that keep all tasks away from it. */
     public List<Pressure> pressures() {
-        return pressures;
+        return pressures.isEmpty()
+                ? pressures
+                : pressures.stream().filter(Pressure::closesAgent).toList();
+    }
+
+    /** The attributes by which tasks are placed: those that it has registered, and a mark while its engine is down. */
+    public Attributes attributes() {
+        return pressures.isEmpty() || pressures.stream().allMatch(Pressure::closesAgent)
+                ? info.attributes()
+                : info.attributes().with(TaskInfo.ENGINE_DOWN_ATTRIBUTE, new Value.Text("true"));
     }
 
     /** The agent reported what its tasks use. */

@@ -24,6 +24,7 @@ final class LogParameters {
         return new Parameter[] {
             Parameter.text("app", "The id of an app or pod."),
             Parameter.text("job", "The id of a job."),
+            Parameter.text("group", "A path, for all apps, pods and jobs below it."),
             Parameter.text("task", "The id of a task."),
             Parameter.text("agent", "Only this agent; alone, its own log."),
             Parameter.text("container", "A container of the pod."),
@@ -39,7 +40,8 @@ final class LogParameters {
 
     /** The path whose output is read; the root for the log of an agent. */
     static String owner(Query query) {
-        return query.first("app")
+        return query.first("group")
+                .or(() -> query.first("app"))
                 .map(TaskOwner::ofApp)
                 .or(() -> query.first("job").map(TaskOwner::ofJob))
                 .map(TaskOwner::path)
@@ -48,9 +50,14 @@ final class LogParameters {
 
     /** @throws IllegalArgumentException with a message for users */
     static LogQuery read(Query query, Instant now) {
-        Optional<TaskOwner> app = query.first("app").map(TaskOwner::ofApp);
+        Optional<TaskOwner> app =
+                query.first("group").or(() -> query.first("app")).map(TaskOwner::ofApp);
         Optional<TaskOwner> job = query.first("job").map(TaskOwner::ofJob);
         String task = query.first("task").orElse("");
+        boolean group = query.first("group").isPresent();
+        if (group && (job.isPresent() || query.first("app").isPresent())) {
+            throw new IllegalArgumentException("expected group=PATH without app and job");
+        }
         boolean noTasks = app.isEmpty() && job.isEmpty() && task.isEmpty();
         if (noTasks ? query.first("agent").isEmpty() : app.isPresent() && job.isPresent()) {
             throw new IllegalArgumentException(
@@ -68,7 +75,7 @@ final class LogParameters {
         filter.compile();
         return new LogQuery(
                 new LogQuery.Tasks(
-                        app.or(() -> job), task, query.first("container").orElse("")),
+                        app.or(() -> job), task, query.first("container").orElse(""), group),
                 query.first("stream").orElse(""),
                 query.first("since").map(text -> time("since", text, now)),
                 query.first("until").map(text -> time("until", text, now)),

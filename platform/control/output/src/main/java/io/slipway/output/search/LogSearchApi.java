@@ -216,7 +216,10 @@ public record LogSearchApi(
             LogQuery own = cursor.map(before -> query.after(before.of(String.valueOf(agent.id())), share))
                     .orElse(query);
             HttpRequest request = HttpRequest.of(
-                    "POST", SearchApi.PATH, Headers.of("Content-Type", "application/json"), JsonCodec.PLAIN.bytes(own));
+                    "POST",
+                    query.tasks().group() ? SearchApi.GROUP_PATH : SearchApi.PATH,
+                    Headers.of("Content-Type", "application/json"),
+                    JsonCodec.PLAIN.bytes(own));
             return agents.apply(agent)
                     .thenCompose(
                             api -> api.orElseThrow(() -> new IllegalStateException("there is no route to the agent"))
@@ -245,7 +248,9 @@ public record LogSearchApi(
                             agent.hostname(),
                             "old-agent",
                             "the agent's release " + agent.release()
-                                    + " cannot search; upgrade it, or download the task's files");
+                                    + (query.tasks().group()
+                                            ? " cannot search a group; upgrade it, or search each app"
+                                            : " cannot search; upgrade it, or download the task's files"));
                 default ->
                     answers.missing(
                             agent.hostname(),

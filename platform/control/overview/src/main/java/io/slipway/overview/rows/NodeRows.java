@@ -8,7 +8,9 @@ import io.slipway.master.view.AgentView;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.mesosapi.agent.TaskUsage;
 import io.slipway.overview.list.Row;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
@@ -88,17 +90,32 @@ public final class NodeRows {
                 String reason = agent.drainWaits().isEmpty()
                         ? Objects.requireNonNullElse(agent.notOffered(), "")
                         : String.join("; ", agent.drainWaits());
-                rows.add(row(
-                        agent.id().value(),
-                        agent.info().withResources(agent.info().resources().plus(agent.lendable())),
-                        status(agent),
-                        agent.notOffered() != null,
-                        agent.used(),
-                        tasks.getOrDefault(agent.id(), 0),
-                        reason));
+                rows.add(withLoad(
+                        agent,
+                        row(
+                                agent.id().value(),
+                                agent.info()
+                                        .withResources(agent.info().resources().plus(agent.lendable())),
+                                status(agent),
+                                agent.notOffered() != null,
+                                agent.used(),
+                                tasks.getOrDefault(agent.id(), 0),
+                                reason)));
             }
         }
         return rows;
+    }
+
+    /** Adds what its tasks have really used in about the last five minutes. */
+    private static Row withLoad(AgentView agent, Row row) {
+        if (agent.usage() == null) {
+            return row;
+        }
+        List<TaskUsage> tasks = agent.usage().tasks();
+        Map<String, Object> columns = new HashMap<>(row.columns());
+        columns.put("cpusLoad", tasks.stream().mapToDouble(TaskUsage::cpus).sum());
+        columns.put("memLoad", tasks.stream().mapToDouble(TaskUsage::mem).sum());
+        return new Row(row.id(), row.status(), row.text(), columns, row.details());
     }
 
     /** Such as {@code active} or {@code draining}. */
@@ -121,12 +138,22 @@ public final class NodeRows {
             String id, AgentInfo info, String status, boolean withheld, Resources used, int tasks, String reason) {
         Resources total = info.resources();
         Map<String, Object> columns = Map.of(
-                "host", info.hostname(),
-                "severity", STATUSES.size() - 1 - STATUSES.indexOf(status),
-                "tasks", tasks,
-                "cpusUsed", share(used, total, Resources.CPUS),
-                "memUsed", share(used, total, Resources.MEM),
-                "diskUsed", share(used, total, Resources.DISK));
+                "host",
+                info.hostname(),
+                "severity",
+                STATUSES.size() - 1 - STATUSES.indexOf(status),
+                "tasks",
+                tasks,
+                "cpusLoad",
+                0.0,
+                "memLoad",
+                0.0,
+                "cpusUsed",
+                share(used, total, Resources.CPUS),
+                "memUsed",
+                share(used, total, Resources.MEM),
+                "diskUsed",
+                share(used, total, Resources.DISK));
         StringBuilder text = new StringBuilder(info.hostname());
         info.attributes()
                 .values()
@@ -250,7 +277,8 @@ public final class NodeRows {
         return new Row(
                 task.id().value(),
                 status,
-                task.info().name() + " " + framework.info().name(),
+                TaskOwner.pathOf(task.id().value()) + " " + task.info().name() + " "
+                        + framework.info().name(),
                 columns,
                 json -> {
                     json.put("frameworkId", framework.id().value());

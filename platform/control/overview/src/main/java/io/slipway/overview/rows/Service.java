@@ -58,6 +58,8 @@ record Service(RunSpec spec, ServiceStatus status, int wanted, int ready, int wa
             status = change;
         } else if (missing) {
             status = ServiceStatus.STARTING;
+        } else if (wanted == 0 && snapshot.ended(spec) > 0) {
+            status = ServiceStatus.ENDED;
         } else {
             status = spec.instances() == 0 ? ServiceStatus.STOPPED : ServiceStatus.RUNNING;
         }

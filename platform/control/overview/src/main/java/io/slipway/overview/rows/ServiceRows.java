@@ -257,6 +257,7 @@ public final class ServiceRows {
                 .put("configuredAt", Timestamps.format(spec.versionInfo().lastConfigChangeAt()))
                 .put("resident", spec.isResident())
                 .put("mountsData", DataUse.of(spec).bindsToNodes());
+        json.put("ended", snapshot.ended(spec));
         snapshot.coverage(spec).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
         snapshot.queued(id).ifPresent(item -> json.set("queue", queue(item)));
         json.set(

@@ -20,6 +20,8 @@ public enum ServiceStatus {
     /** Instances are launched, and not ready yet. */
     STARTING,
     RUNNING,
+    /** All its instances have ended, as it allows. */
+    ENDED,
     /** It has no instances. */
     STOPPED;
 

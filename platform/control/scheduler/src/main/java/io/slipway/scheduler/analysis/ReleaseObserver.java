@@ -10,6 +10,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
 import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Observation;
 import io.slipway.scheduler.release.Release;
@@ -149,7 +150,12 @@ public final class ReleaseObserver {
             List<Instance> old = serving(split.old(), instance -> !split.isNew(instance));
             Instant since =
                     fresh.stream().map(Instance::since).max(Instant::compareTo).orElse(Instant.EPOCH);
-            apps.add(new Observation.Versions(id, split.wantedNew(app.instances()), fresh.size(), old.size(), since));
+            apps.add(new Observation.Versions(
+                    id,
+                    split.wantedNew(app.instances()),
+                    fresh.size() + Endings.count(app, core.instances(id)),
+                    old.size() + Endings.count(split.old(), core.instances(id)),
+                    since));
             behind.addAll(proxies.behind(watches(id)));
             if (stage.phase().measures()) {
                 Key key = new Key(release.id(), stage.step(), id);

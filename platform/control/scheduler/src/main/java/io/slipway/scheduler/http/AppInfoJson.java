@@ -40,6 +40,10 @@ final class AppInfoJson {
         List<Task> tasks = snapshot.tasks(app.id());
         if (embeds.counts()) {
             snapshot.coverage(app).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
+            int ended = snapshot.ended(app);
+            if (ended > 0) {
+                json.put("instancesEnded", ended);
+            }
             json.put("tasksStaged", count(tasks, Task::isStaged))
                     .put("tasksRunning", count(tasks, Task::isRunning))
                     .put("tasksHealthy", count(tasks, Task::isHealthy))

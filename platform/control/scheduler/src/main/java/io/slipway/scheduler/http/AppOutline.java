@@ -10,7 +10,7 @@ final class AppOutline {
     private static final Map<String, String> KEPT = Map.of(
             "app",
                     "id instances cpus mem disk gpus role version labels container portDefinitions healthChecks tasks"
-                            + " tasksStaged tasksRunning tasksHealthy tasksUnhealthy deployments",
+                            + " tasksStaged tasksRunning tasksHealthy tasksUnhealthy instancesEnded deployments",
             "labels", "DCOS_SERVICE_NAME",
             "container", "type portMappings",
             "portMappings", "name protocol containerPort hostPort servicePort",

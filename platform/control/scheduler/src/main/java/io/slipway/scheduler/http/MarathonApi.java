@@ -31,7 +31,7 @@ import java.util.concurrent.RejectedExecutionException;
 public final class MarathonApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of(
-                    "scheduler", "/v2", ReleaseRoutes.RESOURCE, "/ping", "/metrics", "/help")
+                    "scheduler", "/v2", ReleaseRoutes.RESOURCE, TimelineRoutes.RESOURCE, "/ping", "/metrics", "/help")
             .spelled(MarathonApi::spelled)
             .serves(AppRoutes.ROUTES)
             .serves(TaskRoutes.ROUTES)
@@ -40,6 +40,7 @@ public final class MarathonApi implements HttpHandler {
             .serves(DeploymentRoutes.ROUTES)
             .serves(QueueRoutes.ROUTES)
             .serves(ReleaseRoutes.ROUTES)
+            .serves(TimelineRoutes.ROUTES)
             .serves(EventRoutes.ROUTES)
             .serves(InfoRoutes.ROUTES)
             .serves(HelpRoutes.ROUTES)
@@ -56,6 +57,7 @@ public final class MarathonApi implements HttpHandler {
                     "/v2/leader",
                     "/v2/plugins",
                     "/v2/pods",
+                    TimelineRoutes.RESOURCE,
                     ReleaseRoutes.RESOURCE);
 
     /** The same API below its path in DC/OS. Permissions and followers treat both paths alike; only metrics differ. */
@@ -90,6 +92,7 @@ public final class MarathonApi implements HttpHandler {
         DeploymentRoutes.ROUTES.addTo(router, new DeploymentRoutes(scheduler));
         QueueRoutes.ROUTES.addTo(router, new QueueRoutes(scheduler));
         ReleaseRoutes.ROUTES.addTo(router, new ReleaseRoutes(scheduler));
+        TimelineRoutes.ROUTES.addTo(router, new TimelineRoutes(scheduler));
         EventRoutes.ROUTES.addTo(router, new EventRoutes(events));
         InfoRoutes.ROUTES.addTo(router, new InfoRoutes(scheduler, server));
         HelpRoutes.ROUTES.addTo(router, new MetricsPage(metrics));

@@ -99,7 +99,7 @@ final class ReleaseRoutes {
                 .thenApply(started -> warnings.on(answer(started), started.deployment()));
     }
 
-    private HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
+    HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
         String id = started.release();
         return id == null
                 ? json(

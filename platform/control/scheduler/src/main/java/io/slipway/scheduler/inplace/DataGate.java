@@ -54,6 +54,11 @@ public final class DataGate {
         return users;
     }
 
+    /** That of the log. */
+    public int formatLevel() {
+        return formatLevel.getAsInt();
+    }
+
     /** Whether the log can record more of volumes than their places. */
     public boolean recordsLives() {
         return formatLevel.getAsInt() >= NamedVolume.LEVEL;

@@ -16,11 +16,13 @@ public final class AppCounts {
     private int unreachable;
     private int moving;
     private int ending;
+    private int ended;
 
     AppCounts() {}
 
     void add(Instance instance, int more) {
         all += more;
+        ended += instance.hasEnded() ? more : 0;
         counting += instance.counts() ? more : 0;
         waiting += instance.isWaiting() ? more : 0;
         running += instance.condition() == Condition.RUNNING ? more : 0;
@@ -48,6 +50,11 @@ public final class AppCounts {
     /** Instances whose task is running. */
     public int running() {
         return running;
+    }
+
+    /** Instances for which {@link Instance#hasEnded()} holds. */
+    public int ended() {
+        return ended;
     }
 
     /** Instances that are being removed. */

@@ -1,5 +1,7 @@
 package io.slipway.scheduler.instance;
 
+import io.slipway.runtime.format.Since;
+
 /** The state that the scheduler wants for an instance. */
 public enum Goal {
     /** It should run; when its task ends, another is launched. */
@@ -12,7 +14,10 @@ public enum Goal {
     /** Its task should end, and the instance is removed. Its data is kept. */
     STOPPED("Stopped"),
     /** Its task should end, and the instance is removed with its data. */
-    DECOMMISSIONED("Decommissioned");
+    DECOMMISSIONED("Decommissioned"),
+    /** Its task has finished, as its app allows. It keeps its index and data, and gets a task with the next version. */
+    @Since(level = Endings.LEVEL, feature = "an app that may end")
+    ENDED("Ended");
 
     private final String text;
 
@@ -20,9 +25,9 @@ public enum Goal {
         this.text = text;
     }
 
-    /** Whether the instance stays in its app: when its task ends, another is launched. */
+    /** Whether the instance stays in its app, and counts towards its number of instances. */
     public boolean stays() {
-        return this == RUNNING || this == PAUSED;
+        return this == RUNNING || this == PAUSED || this == ENDED;
     }
 
     /** The name in Marathon's API. */

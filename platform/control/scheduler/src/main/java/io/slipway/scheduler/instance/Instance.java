@@ -92,7 +92,12 @@ public record Instance(
 
     /** Whether it waits for an offer. */
     public boolean isWaiting() {
-        return condition == Condition.SCHEDULED && goal.stays();
+        return condition == Condition.SCHEDULED && goal.stays() && !hasEnded();
+    }
+
+    /** Whether it is done, and gets no further task of its version; see {@link Endings}. */
+    public boolean hasEnded() {
+        return goal == Goal.ENDED;
     }
 
     /** Whether it counts towards the app's number of instances: not being removed, and not replaced as unreachable. */

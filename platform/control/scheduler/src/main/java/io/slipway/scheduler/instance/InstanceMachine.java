@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>any active one to Finished, Failed, Killed, Error, Gone or Dropped: the task has ended. The instance leaves
  *       these conditions at once: with the goal to run, it becomes Scheduled as the next incarnation; otherwise it is
  *       removed.
+ *   <li>Finished to Scheduled with the goal Ended, in which it waits for no offer: see {@link Endings}.
  * </ul>
  *
  * <p>Status updates of earlier incarnations and repeated updates are ignored.

@@ -115,7 +115,7 @@ public final class ReleaseJobs {
         long serving = core.instances(id).stream()
                 .filter(one -> !deploying
                         || one.configVersion().equals(app.versionInfo().lastConfigChangeAt()))
-                .filter(one -> Serving.isServing(app, one))
+                .filter(one -> one.hasEnded() || Serving.isServing(app, one))
                 .limit(wanted)
                 .count();
         return serving == wanted

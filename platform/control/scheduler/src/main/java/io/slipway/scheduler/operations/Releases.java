@@ -22,6 +22,7 @@ import io.slipway.scheduler.decision.DeploymentLifecycle;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.journal.Entry;
@@ -357,7 +358,7 @@ public final class Releases {
             return AppStatus.deleted(id, deploying);
         }
         Instant configured = app.versionInfo().lastConfigChangeAt();
-        int serving = 0;
+        int serving = Endings.count(app, core.instances(id));
         int outdated = 0;
         Instant since = Instant.EPOCH;
         // There may be very many instances, and they do not matter while a deployment changes the app.

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.Task;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.snapshot.Snapshot;
+import io.slipway.scheduler.timeline.GroupTimeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
@@ -126,6 +127,9 @@ public interface SchedulerApi {
 
     /** Starts a new release of the same versions as one that has failed. */
     CompletableFuture<StartedRelease> retryRelease(String id, Options options);
+
+    /** The history of a group; fails with 404 if there is none. */
+    CompletableFuture<GroupTimeline> timeline(PathId group);
 
     /** What a person can ask of a release with steps. */
     enum Steering {

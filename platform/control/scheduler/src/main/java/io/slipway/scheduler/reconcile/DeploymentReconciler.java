@@ -24,6 +24,7 @@ import io.slipway.scheduler.everynode.NodePlan;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Condition;
+import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -406,6 +407,9 @@ public final class DeploymentReconciler {
         if (core.withholding(app.id()).isPresent()) {
             return false;
         }
+        if (core.releases().split(app.id()).isEmpty() && resumeEnded(app)) {
+            return false;
+        }
         if (app.isOnEveryNode()) {
             return followNodes(app, true);
         }
@@ -423,6 +427,19 @@ public final class DeploymentReconciler {
             scale(app, deployment.sentenced());
         }
         return builder.size() == before && isComplete(app, action.type() == ActionType.RestartApplication);
+    }
+
+    /** Lets the instances that have ended with an earlier version run this one. Returns whether there are any. */
+    private boolean resumeEnded(RunSpec app) {
+        if (core.instances().counts(app.id()).ended() == 0) {
+            return false;
+        }
+        List<Instance> outdated = core.instances(app.id()).stream()
+                .filter(one -> one.hasEnded() && !isCurrent(app, one))
+                .limit(builder.remaining())
+                .toList();
+        outdated.forEach(one -> builder.put(Endings.resumed(one, app, now)));
+        return !outdated.isEmpty();
     }
 
     private boolean stop(Deployment deployment, PathId id) {
@@ -542,8 +559,8 @@ public final class DeploymentReconciler {
 
     private boolean isComplete(RunSpec app, boolean allCurrent) {
         AppCounts counts = core.instances().counts(app.id());
-        if (counts.leaving() > 0 || counts.running() < app.instances()) {
-            return false; // only running instances serve
+        if (counts.leaving() > 0 || counts.running() + counts.ended() < app.instances()) {
+            return false; // only running instances serve, and ended ones need not
         }
         int serving = 0;
         for (Instance instance : core.instances(app.id())) {
@@ -560,7 +577,7 @@ public final class DeploymentReconciler {
     }
 
     private boolean isServing(RunSpec app, Instance instance) {
-        return Serving.isServing(own(app, instance), instance);
+        return instance.hasEnded() || Serving.isServing(own(app, instance), instance);
     }
 
     /** The version that the instance runs, which may have had other health checks or none. */

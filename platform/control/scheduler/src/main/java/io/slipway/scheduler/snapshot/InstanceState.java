@@ -14,11 +14,15 @@ public enum InstanceState {
     STARTING,
     STOPPING,
     PAUSED,
+    ENDED,
     READY;
 
     /** That of an instance of this app or pod. */
     public static InstanceState of(RunSpec spec, Instance instance) {
         Run run = instance.run();
+        if (instance.hasEnded()) {
+            return ENDED;
+        }
         if (instance.condition().isUnreachable()) {
             return UNREACHABLE;
         }

@@ -22,6 +22,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.group.GroupHistory;
+import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -290,7 +291,12 @@ public record SchedulerSnapshot(
     public int wanted(RunSpec spec) {
         return spec.isOnEveryNode()
                 ? ScaleRules.wanted(spec, instances.getOrDefault(spec.id(), List.of()))
-                : spec.instances();
+                : spec.instances() - ended(spec);
+    }
+
+    @Override
+    public int ended(RunSpec spec) {
+        return Endings.count(spec, instances.getOrDefault(spec.id(), List.of()));
     }
 
     /** The first few, of those that wait or of those that do not. */
@@ -333,8 +339,11 @@ public record SchedulerSnapshot(
                                 preemptions.get(app.id().toString()),
                                 waiting,
                                 failures.getOrDefault(app.id(), List.of()),
-                                WaitReasons.waiting(
-                                        app, present, obstaclesOf(waiting, true), offerStats, withheld, now))
+                                FullQuota.withWayOut(
+                                        app,
+                                        present,
+                                        WaitReasons.waiting(
+                                                app, present, obstaclesOf(waiting, true), offerStats, withheld, now)))
                         : WaitReasons.delayed(left, failures.getOrDefault(app.id(), List.of())));
     }
 

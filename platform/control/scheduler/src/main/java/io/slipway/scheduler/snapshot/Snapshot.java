@@ -68,6 +68,11 @@ public interface Snapshot {
         return Optional.empty();
     }
 
+    /** How many of its instances have ended, and are not started again. */
+    default int ended(RunSpec spec) {
+        return 0;
+    }
+
     /** The launch queue. */
     List<QueueItem> queue();
 

@@ -259,7 +259,7 @@ final class WaitReasons {
                 paused++;
             } else if (!instance.configVersion().equals(app.versionInfo().lastConfigChangeAt())) {
                 old++;
-            } else if (Serving.isServing(app, instance)) {
+            } else if (instance.hasEnded() || Serving.isServing(app, instance)) {
                 serving++;
             } else if (Serving.isHealthy(app, instance)) {
                 unready.add(Objects.requireNonNull(instance.placed().checks().readiness())

@@ -12,6 +12,7 @@ import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.instance.Condition;
+import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -253,6 +254,16 @@ public final class StatusUpdates {
             DecisionBuilder builder, Instance instance, Run run, Outcome.Ended ended, TaskStatus status) {
         builder.publish(ApiEvents.statusUpdate(instance, run, status, builder.now()));
         builder.publish(ApiEvents.instanceChanged(instance, ended.ended(), builder.now()));
+        if (status.state() == TaskState.TASK_FINISHED
+                && endedByItself(status)
+                && builder.data().formatLevel() >= Endings.LEVEL
+                && builder.core()
+                        .definition(instance)
+                        .filter(app -> Endings.isDone(app, instance))
+                        .isPresent()) {
+            builder.put(Endings.ended(instance, builder.now()));
+            return Result.NOTHING;
+        }
         Instance next = ended.next();
         if (next == null) {
             builder.forget(instance);

@@ -28,6 +28,7 @@ import io.slipway.scheduler.operations.SchedulerApi.Steering;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseMachine;
 import io.slipway.scheduler.snapshot.Snapshot;
+import io.slipway.scheduler.timeline.GroupTimeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -234,6 +235,11 @@ final class FakeScheduler implements SchedulerApi {
     @Override
     public CompletableFuture<Void> steerRelease(String id, Steering how, OptionalInt step, Options options) {
         return decide("steer " + id + " " + how + " " + step, () -> null);
+    }
+
+    @Override
+    public CompletableFuture<GroupTimeline> timeline(PathId group) {
+        return CompletableFuture.failedFuture(ApiError.unknownGroup(group));
     }
 
     @Override

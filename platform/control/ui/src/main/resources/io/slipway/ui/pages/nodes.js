@@ -3,7 +3,7 @@ import { html } from 'htm/preact';
 import { useState } from 'preact/hooks';
 import { get, operate, OVERVIEW, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
-import { amount, bytes, count, mebibytes, number, RESOURCES, sentence } from '../core/format.js';
+import { amount, bytes, count, number, RESOURCES, sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
@@ -12,6 +12,7 @@ import { DiskUse } from '../parts/disk.js';
 import { LastEvents } from '../parts/events.js';
 import { History } from '../parts/history.js';
 import { Log } from '../parts/log.js';
+import { NodeLoad } from '../parts/nodeload.js';
 import { List, Table, useList } from '../parts/table.js';
 import { AtStake, StoredData } from '../parts/volumes.js';
 
@@ -35,6 +36,15 @@ const meter = (resource, minor) => ({
     ${row.borrowed?.[resource] > 0 && html`<small>${amount(resource, row.borrowed[resource])} lent</small>`}`,
 });
 
+/** What the tasks have really used in about the last five minutes. */
+const used = resource => ({
+  name: `${RESOURCES[resource]} used`,
+  sort: `-${resource}Load`,
+  numeric: true,
+  minor: true,
+  cell: node => (node.tasks > 0 && node.memLoad === 0 ? '–' : amount(resource, node[`${resource}Load`])),
+});
+
 const COLUMNS = [
   {
     name: 'Host',
@@ -44,7 +54,7 @@ const COLUMNS = [
   },
   { name: 'Status', sort: '-severity', cell: node => html`<${Status} is=${node.state} />` },
   { name: 'Tasks', sort: '-tasks', numeric: true, minor: true, cell: node => number(node.tasks) },
-  meter('cpus'), meter('mem'), meter('disk', true),
+  used('cpus'), meter('cpus'), used('mem'), meter('mem'), meter('disk', true),
 ];
 
 const grid = nodes => html`
@@ -53,7 +63,7 @@ const grid = nodes => html`
       <a key=${node.id} href=${links.node(node.id)}>
         <b>${node.host}</b>${publicMark(node)}${node.state !== 'active' && html`<${Status} is=${node.state} />`}
         ${[['CPUs', node.cpusUsed], ['Memory', node.memUsed]].map(([name, share]) =>
-          html`<small>${name} ${Math.round(100 * share)} %<${Bar} parts=${[[share, load(share)]]} total=${1} /></small>`)}
+          html`<small>${name} ${Math.round(100 * share)} % booked<${Bar} parts=${[[share, load(share)]]} total=${1} /></small>`)}
       </a>`)}
   </div>`;
 
@@ -104,27 +114,6 @@ function NodeActions({ node }) {
     <//>`;
 }
 
-function Tasks({ node }) {
-  const list = useList('tasks', { parameters: { node: node.id }, sort: 'name', watch: { nodes: node.id, jobs: '*' } });
-  const name = task => (task.service ? html`<a href=${links.service(task.service)}>${task.service}</a>` : task.name);
-  const log = task => may.readFiles(task.service ?? '/')
-    && html`
-      <span class="row">
-        <a class="button small" href=${links.task(node.id, task.frameworkId, task.id)}>Log</a>
-        <a class="button small" href="${links.task(node.id, task.frameworkId, task.id)}&tab=files">Files</a>
-      </span>`;
-  const columns = [
-    { name: 'Task', sort: 'name', cell: name },
-    { name: 'Status', cell: task => html`<${Status} is=${task.status} />${task.borrows && html`<small>Borrows</small>`}` },
-    { name: 'Framework', sort: 'framework', minor: true, cell: task => task.framework },
-    { name: 'Role', sort: 'role', minor: true, cell: task => task.role },
-    { name: 'CPUs', sort: '-cpus', numeric: true, minor: true, cell: task => number(task.cpus) },
-    { name: 'Memory', sort: '-mem', numeric: true, cell: task => mebibytes(task.mem) },
-    { name: 'Actions', unnamed: true, cell: log },
-  ];
-  return html`<${Card} title="Tasks"><${List} list=${list} label="Tasks" columns=${columns} none="It runs no task." /><//>`;
-}
-
 const UNITS = [
   { name: 'Check', cell: unit => html`${unit.name}<small>${sentence(unit.output)}</small>` },
   { name: 'Status', cell: unit => html`<${Status} is=${unit.status} />` },
@@ -162,7 +151,7 @@ function Images({ node }) {
 function About({ node }) {
   const hasEngine = (node.attributes['container-engine'] ?? 'none') !== 'none';
   const lent = name => node.lendable[name] + node.borrowed[name] > 0
-    && `${amount(name, node.borrowed[name])} of ${amount(name, node.lendable[name])} idle`;
+    && `${amount(name, node.borrowed[name])} of ${amount(name, node.lendable[name])} that can be lent`;
   const roles = [
     { name: 'Role', cell: row => (row.role === '*' ? 'Not reserved' : row.role) },
     meter('cpus'), meter('mem'), meter('disk', true),
@@ -199,7 +188,7 @@ function Node({ id, tab }) {
       <${Tabs} of=${tabs} current=${tab} />
       ${tab === 'history' && html`<${History} of="nodes/${encodeURIComponent(node.id)}" listed />`}
       ${tab === 'log' ? html`<${Card}><${Log} of=${{ agent: node.id }} /><//>` : tab !== 'history' && html`
-        <${Tasks} node=${node} />
+        <${NodeLoad} key=${node.id} node=${node} />
         <div class="columns">
           <div class="stack"><${About} node=${node} /><${Card} title="Events"><${LastEvents} about=${node.id} /><//></div>
           <${Health} node=${node} />

@@ -7,10 +7,13 @@ import { count, mebibytes, number, sentence } from '../core/format.js';
 import { go, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Bar, Card, Folded, groupCrumbs, Heading, Status, Time, tone } from '../parts/basics.js';
+import { Bar, Card, Folded, groupCrumbs, Heading, Status, Tabs, Time, tone } from '../parts/basics.js';
+import { GroupVersions } from '../parts/groupversions.js';
+import { Log } from '../parts/log.js';
 import { List, QueryInput, useList } from '../parts/table.js';
 import { StoredData } from '../parts/volumes.js';
 import { restart, scale } from '../service/operations.js';
+import { InstancesInput } from '../service/scaling.js';
 
 /** A service stops failing with time, which the stream does not report. */
 const every = page => (page?.statuses.failing ? 15000 : 300000);
@@ -35,7 +38,7 @@ function Selected({ services, onDone }) {
       <b>${name}:</b>
       <${Action} label="Scale" title="Scale ${name}" done="Scaling ${name}."
         run=${all((service, values) => scale(service, Number(values.instances)))}>
-        ${ids}<${Input} name="instances" label="Instances of each" type="number" min="0" required />
+        ${ids}<${InstancesInput} services=${services} label="Instances of each" />
       <//>
       <${Action} label="Restart" title="Restart ${name}" done="Restarting ${name}."
         run=${all(service => restart(service))}>${ids}<//>
@@ -80,8 +83,7 @@ function GroupActions({ group }) {
     </a>`;
 }
 
-export function Page({ parts, query }) {
-  const group = `/${parts.join('/')}`;
+function Members({ group, query }) {
   const watch = { services: group === '/' ? '*' : group };
   const parameters = { group, label: query.label, flat: query.flat };
   const list = useList('services', { parameters, sort: 'id', watch, every });
@@ -127,12 +129,26 @@ export function Page({ parts, query }) {
       </button>`}
     ${selected.length > 0 && html`<${Selected} services=${selected} onDone=${() => setChosen([])} />`}`;
   return html`
-    <${Heading} title=${group === '/' ? 'Services' : parts.at(-1)} crumbs=${group === '/' ? [] : groupCrumbs(group)}>
-      ${may.develop() && html`<${GroupActions} group=${group} />`}
-    <//>
     <${Card}>
       <${List} list=${list} label="Services" columns=${columns} tools=${tools} statuses=${below?.statuses ?? {}}
         none="There are no services here." />
     <//>
     ${group !== '/' && html`<${StoredData} app=${group} />`}`;
+}
+
+export function Page({ parts, query }) {
+  const end = parts.includes('-') ? parts.indexOf('-') : parts.length;
+  const group = `/${parts.slice(0, end).join('/')}`;
+  const tabs = [
+    { id: '', name: 'Members', view: html`<${Members} group=${group} query=${query} />` },
+    { id: 'versions', name: 'Versions', view: html`<${GroupVersions} group=${group} />` },
+    may.readFiles(group) && { id: 'logs', name: 'Logs', key: 'l', view: html`<${Card}><${Log} of=${{ group }} /><//>` },
+  ].filter(Boolean).map(tab => ({ ...tab, to: `${links.group(group)}${tab.id && `/-/${tab.id}`}` }));
+  const shown = tabs.find(tab => tab.id === parts[end + 1]) ?? tabs[0];
+  return html`
+    <${Heading} title=${group === '/' ? 'Services' : parts[end - 1]} crumbs=${group === '/' ? [] : groupCrumbs(group)}>
+      ${may.develop() && html`<${GroupActions} group=${group} />`}
+    <//>
+    ${group !== '/' && html`<${Tabs} of=${tabs} current=${shown.id} />`}
+    ${shown.view}`;
 }

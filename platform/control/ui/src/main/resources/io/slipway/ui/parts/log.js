@@ -30,6 +30,12 @@ function shortName(task) {
   return instance ? instance + rest : task.split('_').at(-1);
 }
 
+/** The same in a group, after the name that its app, pod or job has there. */
+function nameInGroup(task, group) {
+  const owner = task.match(/(.+)(?:\.instance-|\.marathon-|@)/)?.[1].replaceAll('_', '/') ?? task.split('_')[0].replaceAll('.', '/');
+  return `${owner.slice(group.length)} ${shortName(task)}`;
+}
+
 function row(line, { pattern, times, names }) {
   const name = names && html`<i title="${line.task} on ${line.node}">${names[line.task] ?? shortName(line.task)}</i>`;
   const stream = line.stream === 'stderr' && html`<i class="stream">stderr</i>`;
@@ -85,7 +91,7 @@ function Screen({ found: { lines, error }, filter, wrap, times, names }) {
 }
 
 /**
- * @param of has `app` or `job`; or the ids of a task that `Files` needs; or only `agent`, for its own log
+ * @param of has `app`, `job` or `group`; or the ids of a task that `Files` needs; or only `agent`, for its own log
  * @param names for the lines of some tasks, by their ids
  */
 export function Log({ of, names = {}, tools }) {
@@ -94,8 +100,9 @@ export function Log({ of, names = {}, tools }) {
   const [times, setTimes] = useState(true);
   const [filter, setFilter] = useState({ grep: '', fixed: true, stream: '', since: '', until: '', limit: LINES_AT_FIRST });
   const change = fields => setFilter(last => ({ ...last, ...fields }));
-  const { app, job, agent, task } = of;
-  const found = useLines({ app, job, agent, task, ...filter, ignoreCase: true }, following);
+  const { app, job, group, agent, task } = of;
+  const found = useLines({ app, job, group, agent, task, ...filter, ignoreCase: true }, following);
+  const inGroup = group && Object.fromEntries((found.lines ?? []).map(line => [line.task, nameInGroup(line.task, group)]));
   // The lines of an agent have their times in them.
   const timed = !agent || task !== undefined;
   return html`
@@ -108,7 +115,7 @@ export function Log({ of, names = {}, tools }) {
     </div>
     <${Problem} error=${found.error} />
     <${Unsearched} gaps=${found.unsearched} />
-    <${Screen} found=${found} filter=${filter} wrap=${wrap} times=${timed && times} names=${!agent && names} />
+    <${Screen} found=${found} filter=${filter} wrap=${wrap} times=${timed && times} names=${!agent && (inGroup ?? names)} />
     <div class="toolbar">
       <button type="button" onClick=${() => setFollowing(!following)}>${following ? 'Pause' : 'Follow'}</button>
       <${Check} label="Wrap" on=${wrap} set=${setWrap} />

@@ -56,7 +56,7 @@ export const isOnEveryNode = spec => Boolean(spec?.everyNode ?? spec?.scheduling
 
 /** The earlier definition with the present number of instances. On every node that is 1, unless it is stopped. */
 export function withInstances(service, earlier) {
-  const running = Math.max(service.instances, service.coverage ? 1 : 0);
+  const running = Math.max(service.instances + (service.ended ?? 0), service.coverage ? 1 : 0);
   return withValue(earlier, instancesPath(service), isOnEveryNode(earlier) ? Math.min(1, running) : running);
 }
 

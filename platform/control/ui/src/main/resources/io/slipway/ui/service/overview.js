@@ -23,7 +23,9 @@ const LABELS_MAX = 12;
 
 function Summary({ service }) {
   const { status, ready, instances, reason } = service;
-  const text = status === 'stopped' ? 'It is stopped.' : service.progress ? `${service.progress}.`
+  const text = status === 'stopped' ? 'It is stopped.'
+    : status === 'ended' ? 'It has ended without an error. A change or a restart runs it again.'
+    : service.progress ? `${service.progress}.`
     : `${number(ready)} of ${count(instances, 'instance')} ${ready === 1 || instances === 1 ? 'is' : 'are'} ready.`;
   const next = reason && cause(service);
   return html`

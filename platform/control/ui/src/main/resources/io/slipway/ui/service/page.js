@@ -17,6 +17,7 @@ import { Endpoints, portsOf } from './endpoints.js';
 import { Instances, Volumes } from './instances.js';
 import { definition, detailsPath, isOnEveryNode, remove, restart, resume, scale } from './operations.js';
 import { Overview } from './overview.js';
+import { InstancesInput } from './scaling.js';
 import { FilesTab, LogsTab, TerminalTab } from './tasks.js';
 import { Waiting } from './waiting.js';
 
@@ -42,25 +43,26 @@ const tabsOf = (service, spec, open) => [
 
 function Actions({ service, spec }) {
   const { id } = service;
-  const stopped = service.instances === 0 && !service.coverage;
+  const instances = service.instances + service.ended;
+  const stopped = instances === 0 && !service.coverage;
   const erase = values => remove(service, Boolean(values.wipe), values.force).then(() => go(groupCrumbs(id).at(-1)[1]));
   return html`
     ${!isOnEveryNode(spec) && html`<${Action} label="Scale" title="Scale ${id}" forcible done="Scaling ${id}."
       run=${values => scale(service, Number(values.instances), values.force)}>
-      <${Input} name="instances" label="Instances" type="number" min="0" value=${service.instances} required
+      <${InstancesInput} services=${[service]} label="Instances" value=${instances}
         help=${spec?.autoscale && `The autoscaler keeps it between ${spec.autoscale.min} and ${spec.autoscale.max}.`} />
     <//>`}
-    ${service.instances > 0 && html`
+    ${instances > 0 && html`
       <${Action} label="Restart" title="Restart ${id}" forcible done="Restarting ${id}."
         run=${values => restart(service, values.force)}>
-        <p>${count(service.instances, 'instance')} will be replaced, as its upgrade strategy says.</p>
+        <p>${count(instances, 'instance')} will be replaced, as its upgrade strategy says.</p>
       <//>`}
     ${stopped ? html`
       <${Action} key="resume" label="Resume" forcible done="Starting ${id}."
         run=${values => resume(service, values.force)} />` : html`
       <${Action} key="stop" label="Stop" title="Stop ${id}" kind="danger" forcible done="Stopping ${id}."
         run=${values => scale(service, 0, values.force)}>
-        <p>${count(service.instances, 'instance')} will be stopped. The definition and volumes are kept.</p>
+        <p>${count(instances, 'instance')} will be stopped. The definition and volumes are kept.</p>
       <//>`}
     <${Action} label="Delete" title="Delete ${id}" kind="danger" forcible done="Deleting ${id}." run=${erase}
       typed=${(service.resident || service.mountsData) && id}>

@@ -1,0 +1,193 @@
+package io.slipway.scheduler.timeline;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.http.paths.Tree;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The versions of a group: the times at which its apps and pods were changed, other than by scaling. It is made from
+ * their own versions, because the changes of other teams soon push a group out of the stored trees. Immutable.
+ */
+public final class GroupTimeline {
+    private static final int VERSIONS_MAX = 100;
+
+    private final PathId group;
+    private final List<MemberHistory> members;
+    private final List<Instant> times;
+    private final Predicate<String> hasSecret;
+
+    /** One change of a group, with the commit that a release has recorded. */
+    public record GroupVersion(String version, Optional<String> commit, List<MemberChange> changes) {}
+
+    /**
+     * What changes in one app or pod.
+     *
+     * @param first whether this is its oldest known version
+     * @param fields none for a restart
+     */
+    public record MemberChange(String id, boolean first, List<String> fields) {}
+
+    /** An app or pod that a rollback leaves as it is, although it was different. */
+    public record KeptMember(String id, String reason) {}
+
+    /** @param apps the definitions to release, with their present numbers of instances */
+    public record GroupRollback(
+            String version,
+            List<MemberChange> changes,
+            List<KeptMember> kept,
+            @Tree("[object]") JsonNode apps) {}
+
+    /**
+     * Reads the core, on its thread.
+     *
+     * @throws ApiError 404 if there is no such group
+     */
+    public GroupTimeline(SchedulerCore core, PathId group, Predicate<String> hasSecret) {
+        this.group = group;
+        this.hasSecret = hasSecret;
+        this.members = core.root()
+                .group(group)
+                .orElseThrow(() -> ApiError.unknownGroup(group))
+                .allRunSpecs()
+                .map(spec -> MemberHistory.of(core, spec))
+                .toList();
+        this.times = members.stream()
+                .flatMap(member -> member.revisions().stream())
+                .map(Revision::since)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .limit(VERSIONS_MAX)
+                .toList();
+    }
+
+    /** Newest first. */
+    public List<GroupVersion> versions() {
+        return times.stream().map(this::version).toList();
+    }
+
+    private GroupVersion version(Instant time) {
+        List<MemberChange> changes = new ArrayList<>();
+        List<String> commits = new ArrayList<>();
+        for (MemberHistory member : members) {
+            member.at(time).filter(one -> one.since().equals(time)).ifPresent(made -> {
+                Optional<Revision> before = member.at(time.minusNanos(1));
+                changes.add(new MemberChange(
+                        member.id(),
+                        before.isEmpty(),
+                        before.map(made::differences).orElse(List.of())));
+                made.commit().ifPresent(commits::add);
+            });
+        }
+        return new GroupVersion(Timestamps.format(time), commits.stream().findFirst(), changes);
+    }
+
+    /**
+     * Plans a rollback. It removes nothing, and has no jobs.
+     *
+     * @param to a version or its beginning; empty for the one before the present
+     * @throws ApiError 422 if that is not one version, 409 if there is nothing to go back to or a secret is missing
+     */
+    public GroupRollback rollback(String to) {
+        Instant time = to.isEmpty() ? previous() : named(to);
+        List<MemberChange> changes = new ArrayList<>();
+        List<KeptMember> kept = new ArrayList<>();
+        List<RunSpec> specs = new ArrayList<>();
+        for (MemberHistory member : members) {
+            Revision earlier = member.at(time).orElse(null);
+            if (earlier == null) {
+                kept.add(new KeptMember(member.id(), "it has no stored version from that time"));
+            } else if (member.returnsTo(earlier)) {
+                requireSecrets(earlier.spec());
+                changes.add(new MemberChange(member.id(), false, earlier.differences(member.present())));
+                specs.add(
+                        earlier.spec().withInstances(instances(member.present().spec(), earlier.spec())));
+            } else if (!earlier.runsSameAs(member.present())) {
+                kept.add(new KeptMember(member.id(), member.obstacle(earlier).orElseThrow()));
+            }
+        }
+        if (specs.isEmpty()) {
+            throw new ApiError(
+                    409,
+                    "A rollback of " + group + " to " + Timestamps.format(time) + " would change nothing"
+                            + kept.stream()
+                                    .map(one -> "; " + one.id() + " stays, because " + one.reason())
+                                    .collect(Collectors.joining())
+                            + ".");
+        }
+        return new GroupRollback(Timestamps.format(time), changes, kept, Json.array(specs, RunSpecJson::write));
+    }
+
+    /** The number of a version that is on every node says only whether it runs. */
+    private static int instances(RunSpec present, RunSpec earlier) {
+        return earlier.scheduling().everyNode()
+                ? Math.min(1, present.instances())
+                : present.isOnEveryNode() ? Math.max(1, earlier.instances()) : present.instances();
+    }
+
+    private void requireSecrets(RunSpec earlier) {
+        for (String path : earlier.secrets().values()) {
+            if (!hasSecret.test(path)) {
+                throw new ApiError(
+                        409,
+                        "The earlier version of " + earlier.id() + " needs the secret " + path
+                                + ", which no longer exists. Create it first: slipway secret create " + path);
+            }
+        }
+    }
+
+    /**
+     * The version before the group first ran what it runs now, so that two rollbacks go back two versions. If the last
+     * change has only touched what a rollback keeps, no older change is undone in its place.
+     */
+    private Instant previous() {
+        if (times.size() > 1
+                && runsAsAt(times.get(1))
+                && members.stream()
+                        .anyMatch(one -> one.at(times.get(1))
+                                .filter(one.present()::runsSameAs)
+                                .isEmpty())) {
+            return times.get(1);
+        }
+        int first = IntStream.range(0, times.size())
+                .filter(i -> runsAsAt(times.get(i)))
+                .max()
+                .orElse(0);
+        if (first + 1 >= times.size()) {
+            throw new ApiError(409, group + " has no previous version. " + listing());
+        }
+        return times.get(first + 1);
+    }
+
+    private boolean runsAsAt(Instant time) {
+        return members.stream().noneMatch(one -> one.returnsTo(one.atOrOldest(time)));
+    }
+
+    private Instant named(String beginning) {
+        List<Instant> found = times.stream()
+                .filter(time -> Timestamps.format(time).startsWith(beginning))
+                .toList();
+        if (found.size() != 1) {
+            throw ApiError.unprocessable((found.isEmpty() ? "No version" : "More than one version") + " of " + group
+                    + " begins with '" + beginning + "'. " + listing());
+        }
+        return found.get(0);
+    }
+
+    private String listing() {
+        return "'slipway group history " + group + "' lists its versions.";
+    }
+}

@@ -1,0 +1,74 @@
+package io.slipway.scheduler.timeline;
+
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.scheduler.instance.Endings;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The past of one app or pod of a group.
+ *
+ * @param revisions newest first; at least one
+ * @param ended whether its instances have run to their end
+ */
+record MemberHistory(List<Revision> revisions, boolean ended) {
+    static MemberHistory of(SchedulerCore core, RunSpec present) {
+        List<RunSpec> stored = core.trees().versions(present.id());
+        List<RunSpec> versions = stored.isEmpty() ? List.of(present) : stored;
+        List<Revision> revisions = new ArrayList<>();
+        int newest = 0;
+        for (int i = 0; i < versions.size(); i++) {
+            Instant configured = versions.get(i).versionInfo().lastConfigChangeAt();
+            RunSpec before = i + 1 < versions.size() ? versions.get(i + 1) : null;
+            if (before == null || !before.versionInfo().lastConfigChangeAt().equals(configured)) {
+                // A release that was rolled back has brought back the time of an earlier configuration.
+                boolean reverted = before != null && !configured.isAfter(before.version());
+                revisions.add(new Revision(
+                        reverted ? versions.get(i).version() : configured,
+                        Optional.ofNullable(versions.get(i).labels().get("SLIPWAY_GIT_COMMIT")),
+                        versions.get(newest),
+                        core.images().digests(versions.get(newest))));
+                newest = i + 1;
+            }
+        }
+        return new MemberHistory(revisions, Endings.count(present, core.instances(present.id())) > 0);
+    }
+
+    String id() {
+        return present().spec().id().toString();
+    }
+
+    Revision present() {
+        return revisions.get(0);
+    }
+
+    /** Empty if it did not exist yet, or that version is no longer stored. */
+    Optional<Revision> at(Instant time) {
+        return revisions.stream().filter(one -> !one.since().isAfter(time)).findFirst();
+    }
+
+    Revision atOrOldest(Instant time) {
+        return at(time).orElse(revisions.get(revisions.size() - 1));
+    }
+
+    /** Whether a rollback would replace what it runs by this revision. */
+    boolean returnsTo(Revision earlier) {
+        return !earlier.runsSameAs(present()) && obstacle(earlier).isEmpty();
+    }
+
+    /** Why it keeps its present version in a rollback. */
+    Optional<String> obstacle(Revision earlier) {
+        if (ended) {
+            return Optional.of("it has ended, and its earlier version would run again");
+        }
+        Set<String> kept = earlier.data();
+        return present().data().stream()
+                .filter(one -> !kept.contains(one))
+                .findFirst()
+                .map(one -> "its earlier version would run without the data in " + one);
+    }
+}
