@@ -44,6 +44,7 @@ import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.scheduler.tags.TagResolver;
 import io.slipway.scheduler.tasks.Adoption;
+import io.slipway.scheduler.timeline.GroupTimeline;
 import io.slipway.scheduler.warmup.PortProber;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +55,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +204,11 @@ public final class Scheduler implements AutoCloseable {
                 engine::accessOfJob, job -> VolumeUsers.sharing(job, snapshot().volumes()));
     }
 
+    /** Who knows whether the secret with a path exists, for the rollback of a group. */
+    public void findSecretsWith(Predicate<String> exists) {
+        engine.connectors().hasSecret = exists;
+    }
+
     /** Who runs the jobs of releases. */
     public void runJobsWith(JobRunner runner) {
         engine.connectors().jobs = runner;
@@ -318,6 +325,12 @@ public final class Scheduler implements AutoCloseable {
         @Override
         public CompletableFuture<Deployment> deleteGroup(PathId group, boolean wipe, Options options) {
             return changeOnce(options, deployer -> new GroupOperations(deployer).deleteGroup(group, wipe, options));
+        }
+
+        @Override
+        public CompletableFuture<GroupTimeline> timeline(PathId group) {
+            return engine.submit(
+                    builder -> Decision.reply(new GroupTimeline(builder.core(), group, engine.connectors().hasSecret)));
         }
 
         @Override

@@ -101,7 +101,7 @@ final class ReleaseRoutes {
                 .thenApply(started -> warnings.on(answer(started), started.deployment()));
     }
 
-    private HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
+    HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
         String id = started.release();
         List<ChangeView> changes = ChangeView.of(started.changes());
         return id == null

@@ -11,6 +11,7 @@ import io.slipway.placement.Strategy;
 import io.slipway.scheduler.deployment.DisruptionBudget;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.launch.WaitingApp;
 import java.util.Comparator;
@@ -51,6 +52,7 @@ final class SpreadCheck {
                 .filter(app -> survey.strategy() == Strategy.SPREAD
                         && app.instances() > 1
                         && app.instances() <= WaitingApp.COUNTED_MAX
+                        && Endings.count(app, survey.core().instances(id)) == 0
                         && !app.isResident()
                         && !DataUse.of(app).bindsToNodes()
                         && !ServiceLabels.isUpdatedByPlan(app))
