@@ -176,6 +176,12 @@ final class ReleaseTarget {
                 && images.isUncertain(after)
                 && restored(core, request, given(change)).isEmpty()) {
             reasons(after.id()).add("this build may have a new image");
+        } else if (fetches
+                && !anyRestarts
+                && isNew.test(ReleaseLabels.COMMIT)
+                && !after.labels().containsKey(ReleaseLabels.ARTIFACT)) {
+            warnings.add(after.id() + " keeps its tasks, because only the commit is new. If this build has changed a"
+                    + " file that it fetches, pass --artifact, or put the version into the file's address");
         }
     }
 
