@@ -202,4 +202,15 @@ class ReleaseChangesTest {
         releases.dryRun(app);
         assertThat(asked).containsExactly(new ImageUse("api", false, "bank/login"));
     }
+
+    @Test
+    void aNewCommitAloneWarnsIfTheAppFetchesAFile() {
+        String app = "{'id':'/jar','cmd':'run','fetch':[{'uri':'http://ci.example/latest.jar'}]}";
+        releases.live(commit("a", app, WEB));
+
+        assertThat(releases.dryRun(commit("b", app, WEB)).warnings())
+                .singleElement()
+                .asString()
+                .contains("/jar keeps its tasks", "--artifact");
+    }
 }
