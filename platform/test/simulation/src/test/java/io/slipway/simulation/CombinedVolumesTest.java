@@ -3,7 +3,9 @@ package io.slipway.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.testing.RandomSeeds;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,5 +46,26 @@ class CombinedVolumesTest {
         CombinedRun run = new CombinedRun(1, List.of(CombinedRun.Feature.VOLUMES));
         run.volumes().copyEarly();
         assertThatThrownBy(run::run).hasMessageContaining("the last write that");
+    }
+
+    /** The scheduler gives up instances on an unreachable node, although their tasks go on writing. */
+    @Test
+    void aSharedVolumeIsNotMovedFromUnderTasksThatWereGivenUp() {
+        CombinedCluster cluster = new CombinedCluster(1);
+        CombinedVolumes volumes =
+                new CombinedVolumes(cluster, seconds -> cluster.world.pass(Duration.ofSeconds(seconds)));
+        volumes.install();
+        VolumeLocation files = volumes.volume("files").orElseThrow();
+        SimulatedAgent agent = cluster.world.agents().stream()
+                .filter(one -> files.agentId().equals(one.id()))
+                .findFirst()
+                .orElseThrow();
+        agent.connections().partition(true);
+        cluster.world.pass(Duration.ofMinutes(3));
+        assertThat(volumes.move(files)).isFalse();
+
+        agent.connections().partition(false);
+        cluster.world.pass(Duration.ofMinutes(3));
+        assertThat(volumes.move(files)).isTrue();
     }
 }

@@ -153,9 +153,9 @@ public final class DecisionBuilder {
         }
     }
 
-    /** A task that is given up may still run, so its volumes get no other writer yet. */
+    /** A task that is given up may still run, so its volumes are not copied, and get no other writer yet. */
     private void abandon(Instance instance) {
-        List<String> volumes = data().users().writtenAlone(instance);
+        List<String> volumes = data().users().keptOpen(instance);
         Run run = instance.placed();
         if (!volumes.isEmpty() && data().recordsLives()) {
             instance.taskIds()

@@ -178,7 +178,23 @@ public final class VolumeUsers {
                 .toList();
     }
 
-    /** The same for a definition, without the volumes of its instances. */
+    /** What a task that is given up may still write: what it writes alone, and a {@link #mountKey} for each volume. */
+    public List<String> keptOpen(Instance instance) {
+        Stream<String> named = useOf(instance).named().keySet().stream()
+                .flatMap(name -> core.volumeTable().named(name).stream())
+                .map(VolumeLocation::persistenceId);
+        return Stream.concat(
+                        writtenAlone(instance).stream(),
+                        Stream.concat(ownIds(instance), named).map(VolumeUsers::mountKey))
+                .toList();
+    }
+
+    /** Stands for a volume that a task mounts. That keeps no other writer away, but a copy would miss its writes. */
+    public static String mountKey(String persistenceId) {
+        return "mounts " + persistenceId;
+    }
+
+    /** As {@link #writtenAlone(Instance)} for a definition, without the volumes of its instances. */
     public Stream<String> writtenAlone(DataUse use) {
         return use.exclusive().stream()
                 .map(name -> core.volumeTable()

@@ -173,6 +173,14 @@ public final class VolumeOperations {
         volumes(hold).stream().flatMap(this::jobTasks).findFirst().ifPresent(task -> {
             throw new ApiError(409, "the task " + task + " of a job uses it; try again when that run has ended");
         });
+        for (Entry.WriterAbandoned writer : core.abandonedWriters()) {
+            if (hold.volumes().stream().map(VolumeUsers::mountKey).anyMatch(writer.volumes()::contains)) {
+                throw new ApiError(
+                        409,
+                        "a task on the unreachable node " + writer.host()
+                                + " may still write to it; try again when that node is back");
+            }
+        }
         List<Instance> running = volumes(hold).stream()
                 .flatMap(one -> users.running(one).stream())
                 .distinct()
