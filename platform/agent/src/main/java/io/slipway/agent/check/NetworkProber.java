@@ -110,6 +110,16 @@ public final class NetworkProber {
         };
     }
 
+    /** Whether a port of a task accepts connections at the address that others use, and not only on loopback. */
+    public CompletableFuture<Boolean> accepts(String host, Container container, int port, Duration timeout) {
+        InetSocketAddress address =
+                container.direct(port).orElseGet(() -> InetSocketAddress.createUnresolved(host, port));
+        return reaching(
+                        address.getHostString(),
+                        found -> tcp(found, address.getPort(), timeout).thenApply(Try::answer))
+                .thenApply(answer -> answer.kind() != Prober.Answer.Kind.FAILURE);
+    }
+
     /** @param refused whether the connection was refused */
     private record Try(Prober.Answer answer, boolean refused) {}
 

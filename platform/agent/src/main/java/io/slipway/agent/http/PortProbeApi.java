@@ -1,20 +1,17 @@
 package io.slipway.agent.http;
 
-import io.slipway.agent.check.Prober;
 import io.slipway.agent.task.TaskRegistry;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.json.JsonCodec;
-import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** {@code POST /ports/probe}, for masters: tells which ports of a task accept connections, as a TCP check would. */
+/** {@code POST /ports/probe}, for masters: tells which ports of a task accept connections from others. */
 public record PortProbeApi(TaskRegistry tasks, EventLoop loop) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -34,12 +31,11 @@ public record PortProbeApi(TaskRegistry tasks, EventLoop loop) {
     }
 
     private CompletableFuture<List<Integer>> probe(Query query) {
-        Optional<Prober> prober = tasks.prober(new TaskId(query.task()));
         CompletableFuture<List<Integer>> open = CompletableFuture.completedFuture(List.of());
-        for (int port : prober.isEmpty() ? List.<Integer>of() : query.ports()) {
+        for (int port : query.ports()) {
             open = open.thenCombine(
-                    prober.orElseThrow().probe(new HealthCheck.Tcp(port), TIMEOUT),
-                    (others, answer) -> answer.kind() == Prober.Answer.Kind.SUCCESS
+                    tasks.accepts(new TaskId(query.task()), port, TIMEOUT),
+                    (others, accepts) -> accepts
                             ? Stream.concat(others.stream(), Stream.of(port)).toList()
                             : others);
         }

@@ -1,6 +1,5 @@
 package io.slipway.agent.task;
 
-import io.slipway.agent.check.Prober;
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ImageCatalog;
@@ -16,6 +15,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -96,13 +96,14 @@ public final class TaskRegistry {
         return run;
     }
 
-    /** What probes a task; empty unless it runs. */
-    public Optional<Prober> prober(TaskId task) {
+    /** Whether a task runs, and others can connect to this port of it. */
+    public CompletableFuture<Boolean> accepts(TaskId task, int port, Duration timeout) {
         return tasks.values().stream()
                 .filter(run -> run.active() && run.record().task().taskId().equals(task))
                 .findFirst()
                 .flatMap(TaskRun::container)
-                .map(running -> services.prober().of(services.host(), running));
+                .map(running -> services.prober().accepts(services.host(), running, port, timeout))
+                .orElse(CompletableFuture.completedFuture(false));
     }
 
     /** The running task that was given this token. */

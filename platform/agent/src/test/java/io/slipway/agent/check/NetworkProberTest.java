@@ -292,4 +292,22 @@ class NetworkProberTest {
             server.stop(0);
         }
     }
+
+    @Test
+    void aPortOnLoopbackAloneDoesNotAcceptOthers() throws Exception {
+        HttpServer server = serve(HttpServer.create(anyPort(), 0), 200);
+        try {
+            int port = server.getAddress().getPort();
+            assertThat(new NetworkProber(threads)
+                            .accepts("127.0.0.1", container, port, TIMEOUT)
+                            .get())
+                    .isTrue();
+            assertThat(new NetworkProber(threads)
+                            .accepts("127.0.0.2", container, port, TIMEOUT)
+                            .get())
+                    .isFalse();
+        } finally {
+            server.stop(0);
+        }
+    }
 }

@@ -115,7 +115,7 @@ record AppProblems(
                         : Optional.of(after(OUTAGE, problem(app, outage, "show").criticalIf(true))))
                 .map(found -> excusable ? excused(found, app, around) : found)
                 .map(found -> down && around.reached() && app.count(InstanceState.UNREACHABLE) > 0
-                        ? warning(found, "edge still reaches it")
+                        ? warning(found, "edge can still connect to it")
                         : found)
                 .map(found -> found.on(around.nodes()));
     }

@@ -304,7 +304,7 @@ class AppProblemsTest {
         edgesSay("");
         pass(75, running);
         pass(75, instance(Condition.UNREACHABLE));
-        assertThat(listed().cause()).isEqualTo("0 of 1 ready; node host is unreachable; edge still reaches it");
+        assertThat(listed().cause()).isEqualTo("0 of 1 ready; node host is unreachable; edge can still connect to it");
         assertThat(listed().isCritical()).isFalse();
         assertThat(found.get(0).nodes()).containsExactly("host");
         edgesSay("no backend");

@@ -11,6 +11,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.operations.ReleaseChange;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
@@ -36,6 +37,7 @@ class ReleaseChangesTest {
             "{'id':'/pod','containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},'image':{'kind':'DOCKER','id':'api'}}]}";
     private static final String DB = "{'id':'/db','container':{'type':'DOCKER','docker':{'image':'db'},"
             + "'volumes':[{'containerPath':'d','mode':'RW','persistent':{'size':10}}]}}";
+    private static final String JAR = "{'id':'/jar','cmd':'run','fetch':[{'uri':'http://ci.example/latest.jar'}]}";
     private static final String CANARY =
             "'strategy':'canary','steps':[{'weight':50,'holdSeconds':1}],'keepOldSeconds':0,";
 
@@ -205,12 +207,32 @@ class ReleaseChangesTest {
 
     @Test
     void aNewCommitAloneWarnsIfTheAppFetchesAFile() {
-        String app = "{'id':'/jar','cmd':'run','fetch':[{'uri':'http://ci.example/latest.jar'}]}";
-        releases.live(commit("a", app, WEB));
+        releases.live(commit("a", JAR, WEB));
 
-        assertThat(releases.dryRun(commit("b", app, WEB)).warnings())
+        assertThat(releases.dryRun(commit("b", JAR, WEB)).warnings())
                 .singleElement()
                 .asString()
                 .contains("/jar keeps its tasks", "--artifact");
+    }
+
+    @Test
+    void anAppGetsTheFileThatTheJobOfANewCommitFetches() {
+        releases.live(commit("a", JAR));
+
+        assertThat(releases.start("'jobs':[{'from':'/jar','cmd':'migrate'}],", commit("b", JAR))
+                        .changes())
+                .singleElement()
+                .matches(ReleaseChange::restarts);
+    }
+
+    @Test
+    void aRollbackSaysThatAFixedAddressHasOnlyTheNewestArtifact() {
+        releases.live(built(JAR, ReleaseLabels.ARTIFACT, "1"));
+        String first = "{'version':'" + Timestamps.format(releases.app("/jar").version()) + "',"
+                + built(JAR, ReleaseLabels.ARTIFACT, "1").substring(1);
+        assertThat(releases.live(built(JAR, ReleaseLabels.ARTIFACT, "2")).warnings())
+                .isEmpty();
+
+        assertThat(releases.dryRun(first).warnings()).singleElement().asString().contains("may not get the artifact");
     }
 }

@@ -16,13 +16,15 @@ import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A release with a host is live when edge routes that host to it. The edge here reports what that of 0.2.0 does. */
+/** A release with a host is live when edge routes that host to it. */
 class ReleaseHostsTest {
     private static final String WEB =
             "{'id':'/web','cmd':'one','labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'Shop.test'}}";
@@ -33,6 +35,7 @@ class ReleaseHostsTest {
     private final TestCluster cluster = releases.cluster;
     private boolean routes = true;
     private boolean reports = true;
+    private String failure = "";
     private List<Proxies.Fault> faults = List.of();
 
     private void startEdge() {
@@ -49,7 +52,12 @@ class ReleaseHostsTest {
                                     0,
                                     Counts.NONE)));
             if (reports) {
-                proxies.report("edge", "lb", ProxyKind.EDGE, tasks, new Proxies.About(task, List.of(), faults));
+                proxies.report(
+                        "edge",
+                        "lb",
+                        ProxyKind.EDGE,
+                        tasks,
+                        new Proxies.About(task, List.of(), faults, List.of(new Proxies.Backends("/web", failure))));
             }
         });
         cluster.advance(Duration.ofSeconds(1));
@@ -164,5 +172,31 @@ class ReleaseHostsTest {
         cluster.put("/marathon-lb", "{'cmd':'lb'}");
         assertThat(releases.live(PREVIEW.replace("external", "internal")).warnings())
                 .isEmpty();
+    }
+
+    @Test
+    void aHealthyVersionThatOthersCannotReachReplacesNothing() {
+        startEdge();
+        String checked = WEB.replace("'cmd'", "'healthChecks':[{'protocol':'MESOS_TCP'}],'cmd'");
+        releases.live(checked);
+        var before = releases.tasks();
+        cluster.scheduler()
+                .probePortsWith((agent, id, ports) -> CompletableFuture.completedFuture(Optional.of(Set.of())));
+
+        releases.start("'autoRollback':true,", checked.replace("one", "two"));
+
+        assertThat(releases.end().state()).isEqualTo(State.ROLLED_BACK);
+        assertThat(releases.tasks()).isEqualTo(before);
+    }
+
+    @Test
+    void anUnchangedAppIsNotLiveWhileEdgeHasNoWorkingBackend() {
+        startEdge();
+        releases.live(WEB);
+        failure = "edge has no working backend for shop.test";
+
+        releases.start("", WEB);
+
+        assertThat(releases.end().problem().message()).endsWith(failure);
     }
 }

@@ -96,7 +96,8 @@ class WarmupTest {
     @Test
     void aServiceThatNeverListensIsLate() {
         change("", WEB);
-        assertThat(releases.end().problem().message()).endsWith("instance 1 of /web does not accept connections");
+        assertThat(releases.end().problem().message())
+                .endsWith("instance 1 of /web does not accept connections at the address of its node");
         assertThat(commandsAfter(60)).contains("old");
     }
 

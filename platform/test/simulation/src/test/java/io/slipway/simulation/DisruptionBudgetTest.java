@@ -100,4 +100,16 @@ class DisruptionBudgetTest {
                 .hasSize(old);
         assertThat(team.scheduler().snapshot().deployments()).isEmpty();
     }
+
+    @Test
+    void aFullQuotaDoesNotCostTheOnlyInstance() {
+        team.crowd(WEB, "'cpus':5");
+        team.drain(0);
+        assertThat(team.fewestDuring(WEB, 90)).isOne();
+
+        team.limit("shop", 10);
+
+        assertThat(team.fewestDuring(WEB, 10)).isOne();
+        assertThat(team.agent(0).alive()).isEmpty();
+    }
 }

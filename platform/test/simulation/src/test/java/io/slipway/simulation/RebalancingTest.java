@@ -91,6 +91,7 @@ class RebalancingTest {
         team.crowd(WEB, "'cpus':1.25,'instances':4");
         List<String> before = team.tasks();
         team.pass(120);
+        assertThat(report().get(0).detail()).contains("never happens automatically");
         team.put(WEB, "'disruptionPercent':0");
         rebalance();
         team.pass(10);

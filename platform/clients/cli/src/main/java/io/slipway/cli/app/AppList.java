@@ -57,6 +57,7 @@ final class AppList extends ApiCommand {
         Map<String, QueueEntry> waiting = client().queue().list().stream()
                 .collect(Collectors.toMap(QueueEntry::appId, entry -> entry, (a, b) -> a));
         Map<String, Overview.Service> named = client().overview().services();
+        Map<String, String> outages = States.outages(client());
         Table table = new Table("APP", "CPUS", "MEM", "RUNNING", "HEALTH", "STATE");
         for (App app : apps) {
             table.row(
@@ -65,7 +66,8 @@ final class AppList extends ApiCommand {
                     Format.mebibytes(app.memMib()),
                     app.running() + "/" + app.wanted(),
                     app.hasHealthChecks() ? app.healthy() + "/" + app.wanted() : "-",
-                    States.of(named.get(app.id()), app, waiting.get(app.id())));
+                    States.unlessDown(
+                            States.of(named.get(app.id()), app, waiting.get(app.id())), outages.get(app.id())));
         }
         for (Pod pod : pods) {
             table.row(
@@ -74,7 +76,11 @@ final class AppList extends ApiCommand {
                     Format.mebibytes(pod.memMib()),
                     pod.running() + "/" + pod.wanted(),
                     "-",
-                    ofPod(pod, States.of(named.get(pod.id()), pod, waiting.get(pod.id()))));
+                    ofPod(
+                            pod,
+                            States.unlessDown(
+                                    States.of(named.get(pod.id()), pod, waiting.get(pod.id())),
+                                    outages.get(pod.id()))));
         }
         table.print(terminal());
     }

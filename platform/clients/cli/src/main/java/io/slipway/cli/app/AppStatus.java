@@ -48,6 +48,7 @@ public final class AppStatus extends ApiCommand {
                                 .service(app.id())
                                 .map(Overview.Service::status)
                                 .orElse(""))
+                .with("problem", States.outages(client()).getOrDefault(app.id(), ""))
                 .with("ready", app.ready())
                 .with("instances", app.wanted())
                 .with("running", app.running())

@@ -2,15 +2,20 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.terminal.State;
 import io.slipway.client.App;
+import io.slipway.client.ClientException;
 import io.slipway.client.Overview;
 import io.slipway.client.Pod;
+import io.slipway.client.ProblemReport;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.SlipwayClient;
+import io.slipway.runtime.text.EscapedText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an app or a pod. The cluster chooses the word, so that it is the same as in the web UI. */
@@ -67,17 +72,39 @@ public final class States {
     static List<String> report(SlipwayClient client, Deployed found, Instant now) {
         List<String> lines = new ArrayList<>(found.report(now));
         String id = found.id();
+        Optional<String> outage = Optional.ofNullable(outages(client).get(id));
         client.overview().service(id).ifPresent(service -> {
             if (!service.progress().isEmpty()) {
                 lines.set(0, id + ": " + service.progress());
                 lines.removeIf(line -> line.startsWith("Deployment "));
             }
-            lines.add("State: " + service.status());
+            lines.add("State: "
+                    + (outage.isPresent() && service.status().equals("running") ? "unavailable" : service.status()));
             if (service.json().get("held").flag(false)) {
                 lines.add("  'slipway release promote " + id + "' continues, 'slipway release abort " + id
                         + "' rolls back");
             }
         });
+        outage.ifPresent(cause -> lines.add("Critical problem: " + cause));
         return lines;
+    }
+
+    /** Why apps are down for their users, by id. The scheduler's counts may not show that yet. */
+    static Map<String, String> outages(SlipwayClient client) {
+        try {
+            return client.problems().problems().stream()
+                    .filter(one -> one.critical() && one.kind().equals("app-failing"))
+                    .collect(Collectors.toMap(
+                            ProblemReport.Item::subject, one -> EscapedText.line(one.cause()), (first, next) -> first));
+        } catch (ClientException notListed) { // masters of 0.1.0, or one that has just begun to lead
+            return Map.of();
+        }
+    }
+
+    /** An app that is down for its users does not count as running. */
+    static State unlessDown(State state, @Nullable String outage) {
+        return outage != null && state.level() == State.Level.GOOD
+                ? new State("unavailable: " + outage, State.Level.BAD)
+                : state;
     }
 }

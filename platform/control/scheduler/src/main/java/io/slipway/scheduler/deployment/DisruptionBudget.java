@@ -19,11 +19,12 @@ public record DisruptionBudget(int protectedPercent) {
 
     /**
      * How many instances may stop now for a move that a person has asked for. An app without a budget of its own can
-     * spare one, so that a full quota does not block the maintenance of a node.
+     * spare one, so that a full quota does not block the maintenance of a node. That is its last one only if two
+     * must never run at once.
      */
     public int spareOnRequest(RunSpec app, int serving) {
-        return Math.max(
-                serving - minServing(app), app.scheduling().disruptionPercent().isPresent() ? 0 : 1);
+        boolean one = app.scheduling().disruptionPercent().isEmpty() && (serving > 1 || !ReplaceRules.allowsExtra(app));
+        return Math.max(serving - minServing(app), one ? 1 : 0);
     }
 
     private static int share(RunSpec app, int percent) {

@@ -98,6 +98,12 @@ public final class Edges {
                     return Optional.of(
                             "edge on " + report.host() + " does not route " + route.claim() + " to " + route.app());
                 }
+                for (Proxies.Backends checked : report.about().backends()) {
+                    if (checked.app().equals(route.app().toString())
+                            && !checked.failure().isEmpty()) {
+                        return Optional.of(checked.failure());
+                    }
+                }
             }
         }
         return Optional.empty();

@@ -115,11 +115,11 @@ final class SpreadCheck {
         if (cramped.isEmpty()) {
             return new Proposal(spread, source, true);
         }
+        String stop = placed.size() > budget.minServing(app)
+                ? ", but must stop first: "
+                : ", but must stop first, which never happens automatically without a disruptionPercent: ";
         return spare > 0
-                ? new Proposal(
-                        spread.in(spread.state(), spread.detail() + ", but must stop first: " + cramped.get()),
-                        source,
-                        false)
+                ? new Proposal(spread.in(spread.state(), spread.detail() + stop + cramped.get()), source, false)
                 : blocked(
                         spread, "it needs a higher disruptionPercent, or room for one more instance: " + cramped.get());
     }

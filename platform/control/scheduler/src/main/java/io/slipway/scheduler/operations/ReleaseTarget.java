@@ -16,12 +16,14 @@ import io.slipway.scheduler.tags.ImageUse;
 import io.slipway.scheduler.tags.TagResolver;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Decides which apps of a release get new tasks, by comparing what would run with what does. Both the deployment and
@@ -58,6 +60,7 @@ final class ReleaseTarget {
         this.warnings = new ArrayList<>(images.warnings());
         List<ReleaseChange> written = changes(deployer.proposal(requested).root());
         written.forEach(this::compareImages);
+        written.forEach(this::checkRestoredArtifact);
         boolean anyRestarts = written.stream().anyMatch(this::restarts);
         written.stream().filter(change -> !restarts(change)).forEach(change -> compareBuilds(change, anyRestarts));
         boolean staged = request.policy().staging() != null && written.stream().anyMatch(this::restarts);
@@ -166,8 +169,9 @@ final class ReleaseTarget {
         }
         Predicate<String> isNew = label -> after.labels().containsKey(label)
                 && !Objects.equals(after.labels().get(label), before.labels().get(label));
-        boolean fetches = TaskTemplate.of(after).containers().stream()
-                .anyMatch(one -> !one.program().fetch().isEmpty());
+        Set<String> fetched = fetched(after);
+        boolean fetches = !fetched.isEmpty();
+        boolean onlyCommit = isNew.test(ReleaseLabels.COMMIT) && !after.labels().containsKey(ReleaseLabels.ARTIFACT);
         boolean mayRunIt =
                 request.ids().size() == 1 || (stopsFirst(after) ? fetches && !anyRestarts : fetches || !anyRestarts);
         if (isNew.test(ReleaseLabels.ARTIFACT) && mayRunIt) {
@@ -176,12 +180,36 @@ final class ReleaseTarget {
                 && images.isUncertain(after)
                 && restored(core, request, given(change)).isEmpty()) {
             reasons(after.id()).add("this build may have a new image");
-        } else if (fetches
-                && !anyRestarts
-                && isNew.test(ReleaseLabels.COMMIT)
-                && !after.labels().containsKey(ReleaseLabels.ARTIFACT)) {
+        } else if (onlyCommit && jobs.stream().anyMatch(job -> !Collections.disjoint(fetched(job.app()), fetched))) {
+            reasons(after.id()).add("a job of this build fetches the same file, which may be new");
+        } else if (onlyCommit && fetches && !anyRestarts) {
             warnings.add(after.id() + " keeps its tasks, because only the commit is new. If this build has changed a"
                     + " file that it fetches, pass --artifact, or put the version into the file's address");
+        }
+    }
+
+    private static Set<String> fetched(RunSpec spec) {
+        return TaskTemplate.of(spec).containers().stream()
+                .flatMap(one -> one.program().fetch().stream())
+                .map(file -> file.uri())
+                .collect(Collectors.toSet());
+    }
+
+    /** The cluster keeps no artifacts, so an earlier version gets whatever its address has now. */
+    private void checkRestoredArtifact(ReleaseChange change) {
+        RunSpec before = change.before();
+        RunSpec after = change.after();
+        boolean earlier = (after instanceof PodDefinition || request.versions().containsKey(after.id()))
+                && core.trees().versions(after.id()).stream().anyMatch(given(change)::hasSameConfigAs);
+        if (before != null
+                && earlier
+                && !fetched(after).isEmpty()
+                && fetched(after).equals(fetched(before))
+                && !Objects.equals(
+                        before.labels().get(ReleaseLabels.ARTIFACT),
+                        after.labels().get(ReleaseLabels.ARTIFACT))) {
+            warnings.add(after.id() + " may not get the artifact of that version back, because both versions fetch it"
+                    + " from the same address; publish it there again, and deploy it with --artifact");
         }
     }
 

@@ -53,7 +53,8 @@ public record Observation(
         return apps.stream()
                 .filter(app -> app.newServing() < app.wanted())
                 .findFirst()
-                .map(app -> app.newServing() + " of " + app.wanted() + " new instances of " + app.app() + " serve");
+                .map(app -> app.newServing() + " of " + app.wanted() + " new instances of " + app.app() + " serve"
+                        + unreachable.map(why -> "; " + why).orElse(""));
     }
 
     Optional<String> first(Stage.Verdict verdict) {

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.warmup;
 
 import io.slipway.endpoints.ProxyKind;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskId;
@@ -22,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The new instances of one version without health checks. Every app has a port whether it listens or not, so they
- * only have to accept connections where an old instance does, and where edge sends the requests for a host.
+ * The new instances of one version. Every app has a port whether it listens or not, so they only have to accept
+ * connections where edge sends the requests for a host, and without health checks where an old instance does.
  */
 final class Warmup {
     /** A version may stop listening on purpose. If no proxy leads to the app, that only delays it by so much. */
@@ -48,13 +49,18 @@ final class Warmup {
     Warmup(RunSpec app, List<Instance> instances, List<RunSpec> history, Duration minRunning, PortProber prober) {
         this.app = app;
         this.prober = prober;
-        this.minRunning = minRunning;
+        this.minRunning = isChecked(app) ? Duration.ZERO : minRunning;
         this.inherited = instances.stream()
                 .filter(one -> !isNew(one) && Serving.isHealthy(app, one))
                 .sorted(Comparator.comparing(Instance::since))
-                .limit(OLD_PROBES)
+                .limit(isChecked(app) ? 0 : OLD_PROBES)
                 .flatMap(one -> one.definitionIn(history).map(old -> openPorts(old, one)).stream())
                 .toList();
+    }
+
+    static boolean isChecked(RunSpec app) {
+        return app.hasHealthChecks()
+                || (app instanceof AppDefinition one && !one.readinessChecks().isEmpty());
     }
 
     private boolean isNew(Instance instance) {
@@ -128,7 +134,8 @@ final class Warmup {
         lack = fresh.stream()
                 .filter(one -> !accepts(one))
                 .findFirst()
-                .map(one -> "instance " + one.index() + " of " + app.id() + " does not accept connections");
+                .map(one -> "instance " + one.index() + " of " + app.id()
+                        + " does not accept connections at the address of its node");
         Set<TaskId> earlier = settled;
         settled = fresh.stream()
                 .filter(one -> accepts(one) && StoredTimes.hasPassed(one.since(), minRunning, now))

@@ -1,6 +1,5 @@
 package io.slipway.scheduler.warmup;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
@@ -42,10 +41,10 @@ public final class Warmups {
         this.prober = prober;
     }
 
-    private static boolean isUnchecked(RunSpec app) {
-        return !app.hasHealthChecks()
-                && !ServiceLabels.isUpdatedByPlan(app)
-                && !(app instanceof AppDefinition one && !one.readinessChecks().isEmpty());
+    /** A health check may pass on loopback or at another port, so it does not prove that edge can connect. */
+    private static boolean isProbed(RunSpec app) {
+        return !ServiceLabels.isUpdatedByPlan(app)
+                && (!Warmup.isChecked(app) || !Edges.checked(app).isEmpty());
     }
 
     /** Probes the new instances of all releases. */
@@ -59,7 +58,7 @@ public final class Warmups {
             Set<PathId> ids = release.plan().apps().keySet();
             ids.stream()
                     .flatMap(id -> core.runSpec(id).stream())
-                    .filter(Warmups::isUnchecked)
+                    .filter(Warmups::isProbed)
                     .forEach(app -> {
                         List<Instance> instances = core.instances(app.id());
                         Warmup warmup = next.computeIfAbsent(
@@ -93,7 +92,7 @@ public final class Warmups {
 
     /** Those of the new instances of a deployment for which an old one may be stopped, if they serve. */
     public List<Instance> settled(RunSpec app, List<Instance> fresh) {
-        if (!isUnchecked(app)
+        if (!isProbed(app)
                 || core.deploymentOf(app.id())
                         .flatMap(deployment -> core.releases().startedBy(deployment.id()))
                         .isEmpty()) {
