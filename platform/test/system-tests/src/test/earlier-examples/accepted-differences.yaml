@@ -11,6 +11,11 @@
   reason: The packages have new releases, with more options and labels.
 - from: [0.1.0, 0.2.0]
   cli: [new]
+  examples: secret create kafka/tls/\S+ .*--replace
+  facts: ['out: Secret \S+ (has a new value|is unchanged)']
+  reason: These releases called an equal value new.
+- from: [0.1.0, 0.2.0]
+  cli: [new]
   examples: config check
   facts: ['^\+ out: .*\[default\]']
   reason: New settings are listed with their defaults.

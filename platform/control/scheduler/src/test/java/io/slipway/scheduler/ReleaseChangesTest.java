@@ -11,7 +11,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
-import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.operations.ReleaseChange;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
@@ -228,8 +227,7 @@ class ReleaseChangesTest {
     @Test
     void aRollbackSaysThatAFixedAddressHasOnlyTheNewestArtifact() {
         releases.live(built(JAR, ReleaseLabels.ARTIFACT, "1"));
-        String first = "{'version':'" + Timestamps.format(releases.app("/jar").version()) + "',"
-                + built(JAR, ReleaseLabels.ARTIFACT, "1").substring(1);
+        String first = RunSpecJson.write(releases.app("/jar")).toString();
         assertThat(releases.live(built(JAR, ReleaseLabels.ARTIFACT, "2")).warnings())
                 .isEmpty();
 

@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import io.slipway.scheduler.warmup.PortProber;
 import java.time.Duration;
@@ -115,5 +116,18 @@ class WarmupTest {
         listening.add("new");
         commandsAfter(5);
         assertThat(releases.status().stage().weight()).isPositive();
+    }
+
+    @Test
+    void theOldInstanceStaysUntilEdgeHasCheckedTheNewOneAgain() {
+        change("", WEB.replace("DCOS_SERVICE_NAME", "HAPROXY_GROUP"));
+        commandsAfter(15);
+        listening.add("new");
+        commandsAfter(2);
+        assertThat(cluster.scheduler().snapshot().instances().get(TestCluster.id("/web")))
+                .hasSize(2)
+                .noneMatch(Instance::isToBeKilled);
+
+        assertThat(commandsAfter(15)).containsExactly("new");
     }
 }

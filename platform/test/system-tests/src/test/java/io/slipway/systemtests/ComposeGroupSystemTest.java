@@ -64,7 +64,7 @@ class ComposeGroupSystemTest {
             assertThat(type(slipway, "group history /blog")).contains("web: secrets", "web: first version");
             assertThat(type(slipway, "group rollback /blog"))
                     .contains("/blog/fixtures stays as it is", "Released /blog/web");
-            assertThat(type(slipway, "node show")).contains("The whole machine now uses", "CPUS USED");
+            assertThat(type(slipway, "node show --usage")).contains("The whole machine now uses", "CPUS USED");
             outlivesItsEngine(cluster, host.resolve("stop"));
             List<String> lines =
                     type(slipway, "group log /blog --since 1h").lines().toList();

@@ -87,7 +87,7 @@ class UiContainersSystemTest {
     }
 
     private void giveUpTheVolume(String host) {
-        String volume = ui.page().locator("tbody code + small").textContent();
+        String volume = ui.page().locator("tbody code + small:not(:empty)").textContent();
         Slipway.await(
                 "the node to be unreachable",
                 Duration.ofMinutes(4),

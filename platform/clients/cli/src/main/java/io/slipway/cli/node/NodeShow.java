@@ -8,10 +8,12 @@ import io.slipway.client.Capacity;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows one node with its load. */
@@ -26,6 +28,9 @@ final class NodeShow extends ApiCommand {
             paramLabel = "NODE",
             description = "Name or id of the node. The beginning of the id is enough. Default: the only one.")
     private @Nullable String name;
+
+    @Option(names = "--usage", description = "Also show what the whole machine and each task use now.")
+    private boolean usage;
 
     NodeShow(Context context) {
         super(context);
@@ -54,7 +59,7 @@ final class NodeShow extends ApiCommand {
         if (!node.notOffered().isEmpty()) {
             terminal().line("It gets no new tasks: " + node.notOffered());
         }
-        if (machine.isObject()) {
+        if (usage && machine.isObject()) {
             terminal()
                     .line("The whole machine now uses "
                             + Math.round(100 * machine.get("cpuShare").decimal(0)) + " % of its CPUs, and "
@@ -84,20 +89,29 @@ final class NodeShow extends ApiCommand {
             terminal().line("It runs no task.");
             return;
         }
-        Table table = new Table("TASK", "STATE", "CPUS BOOKED", "MEM BOOKED", "CPUS USED", "MEM USED");
-        tasks.forEach(task -> table.row(
+        Table table = usage
+                ? new Table("TASK", "STATE", "CPUS BOOKED", "MEM BOOKED", "CPUS USED", "MEM USED")
+                : new Table("TASK", "STATE", "CPUS", "MEM");
+        tasks.forEach(task -> table.row(cells(task)));
+        table.print(terminal());
+    }
+
+    private String[] cells(Json task) {
+        List<String> cells = new ArrayList<>(List.of(
                 task.get("id").text(""),
                 task.get("status").text(""),
                 Format.decimal(task.get("cpus").decimal(0)),
-                Format.mebibytes(task.get("mem").decimal(0)),
-                task.get("cpusUsed")
-                        .number()
-                        .map(used -> Format.decimal(used.doubleValue()))
-                        .orElse("-"),
-                task.get("memUsed")
-                        .number()
-                        .map(used -> Format.mebibytes(used.doubleValue()))
-                        .orElse("-")));
-        table.print(terminal());
+                Format.mebibytes(task.get("mem").decimal(0))));
+        if (usage) {
+            cells.add(task.get("cpusUsed")
+                    .number()
+                    .map(used -> Format.decimal(used.doubleValue()))
+                    .orElse("-"));
+            cells.add(task.get("memUsed")
+                    .number()
+                    .map(used -> Format.mebibytes(used.doubleValue()))
+                    .orElse("-"));
+        }
+        return cells.toArray(String[]::new);
     }
 }

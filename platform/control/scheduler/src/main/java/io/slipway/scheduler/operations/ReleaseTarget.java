@@ -199,10 +199,8 @@ final class ReleaseTarget {
     private void checkRestoredArtifact(ReleaseChange change) {
         RunSpec before = change.before();
         RunSpec after = change.after();
-        boolean earlier = (after instanceof PodDefinition || request.versions().containsKey(after.id()))
-                && core.trees().versions(after.id()).stream().anyMatch(given(change)::hasSameConfigAs);
         if (before != null
-                && earlier
+                && namesVersion(core, request, given(change))
                 && !fetched(after).isEmpty()
                 && fetched(after).equals(fetched(before))
                 && !Objects.equals(

@@ -30,6 +30,9 @@ final class Warmup {
     /** A version may stop listening on purpose. If no proxy leads to the app, that only delays it by so much. */
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    /** Edge has taken out a task that did not listen yet, and puts it back at its next check, within 2 s. */
+    private static final Duration NEXT_CHECK = Duration.ofSeconds(3);
+
     private static final int PROBES_MAX = 100;
     private static final int OLD_PROBES = 3;
 
@@ -41,7 +44,7 @@ final class Warmup {
     private final List<CompletableFuture<Set<Integer>>> inherited;
 
     private final Map<TaskId, CompletableFuture<Optional<Set<Integer>>>> probes = new HashMap<>();
-    private final Set<TaskId> accepting = new HashSet<>();
+    private final Map<TaskId, Instant> accepting = new HashMap<>();
     private Set<TaskId> settled = Set.of();
     private Optional<String> lack = Optional.empty();
 
@@ -125,7 +128,7 @@ final class Warmup {
                 .toList();
         Set<TaskId> tasks = fresh.stream().map(Instance::taskId).collect(Collectors.toSet());
         probes.keySet().retainAll(tasks);
-        accepting.retainAll(tasks);
+        accepting.keySet().retainAll(tasks);
         if (inherited.stream().allMatch(CompletableFuture::isDone)) {
             Set<Integer> needed = new HashSet<>(routed);
             inherited.forEach(ports -> needed.addAll(ports.getNow(Set.of())));
@@ -138,7 +141,7 @@ final class Warmup {
                         + " does not accept connections at the address of its node");
         Set<TaskId> earlier = settled;
         settled = fresh.stream()
-                .filter(one -> accepts(one) && StoredTimes.hasPassed(one.since(), minRunning, now))
+                .filter(one -> isInUse(one, now) && StoredTimes.hasPassed(one.since(), minRunning, now))
                 .map(Instance::taskId)
                 .collect(Collectors.toSet());
         return !earlier.containsAll(settled);
@@ -158,13 +161,18 @@ final class Warmup {
                     .map(found -> found.containsAll(ports.values()))
                     .orElse(true);
             if (open || (ProxyKind.of(app).isEmpty() && StoredTimes.hasPassed(instance.since(), PATIENCE, now))) {
-                accepting.add(task);
+                accepting.put(task, now);
             }
         }
     }
 
+    private boolean isInUse(Instance instance, Instant now) {
+        Instant since = accepting.get(instance.taskId());
+        return since != null && (isChecked(app) || !app.isBalanced() || StoredTimes.hasPassed(since, NEXT_CHECK, now));
+    }
+
     boolean accepts(Instance instance) {
-        return accepting.contains(instance.taskId());
+        return accepting.containsKey(instance.taskId());
     }
 
     /** Whether it {@link #accepts} connections, and has run for long enough. */
