@@ -1,6 +1,6 @@
 // The instances of a service, and their volumes.
 import { html } from 'htm/preact';
-import { useRef } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { get, OVERVIEW, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { mebibytes } from '../core/format.js';
@@ -101,9 +101,11 @@ export function Instances({ service, spec }) {
 }
 
 export function Volumes({ service }) {
+  const [givenUp, setGivenUp] = useState(0); // the stored data is only read once for each key
   const release = row => row.status === 'unreachable' && service.kind === 'app' && may.change(service.id) && html`
     <${Action} label="Give up" title="Give up the volumes on ${row.host}" kind="small danger" typed=${row.host}
-      run=${() => kill(service, row, { wipe: 'true' })} done="Instance ${row.index} starts again with empty volumes.">
+      run=${() => kill(service, row, { wipe: 'true' }).then(() => setGivenUp(givenUp + 1))}
+      done="Instance ${row.index} starts again with empty volumes.">
       <p>The instance starts on another node with empty volumes. The data on ${row.host} is lost for good.</p>
       <${AtStake} app=${service.id} only=${one => one.instance === row.index} />
     <//>`;
@@ -123,5 +125,5 @@ export function Volumes({ service }) {
         none="It has no instances. Their volumes are kept until it is deleted with its data." />
       <small>To back up, restore or move one, see <code>slipway volume --help</code>.</small>
     <//>
-    <${StoredData} app=${service.id} />`;
+    <${StoredData} key=${givenUp} app=${service.id} />`;
 }
