@@ -10,7 +10,6 @@ import io.slipway.marathonapi.UnreachableStrategy;
 import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
-import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.DeploymentLifecycle;
@@ -132,37 +131,6 @@ public final class DeploymentReconciler {
         return builder.decide(left);
     }
 
-    /** When an unreachable instance becomes inactive or is removed; empty when it never does. */
-    static Optional<Instant> deadline(RunSpec app, Instance instance, Instant connectedAt, Instant now) {
-        if (!instance.condition().isUnreachable()
-                || !(app.unreachableStrategy() instanceof UnreachableStrategy.After after)) {
-            return Optional.empty();
-        }
-        Instant since = instance.since().isBefore(connectedAt) || StoredTimes.isAhead(instance.since(), now)
-                ? connectedAt
-                : instance.since();
-        boolean inactive = instance.condition() == Condition.UNREACHABLE_INACTIVE;
-        return Optional.of(since.plusSeconds(
-                inactive
-                        ? Math.max(0, after.expungeAfterSeconds() - after.inactiveAfterSeconds())
-                        : after.inactiveAfterSeconds()));
-    }
-
-    /** When a deployment times out; empty when it never does. */
-    static Optional<Instant> deadline(Deployment deployment) {
-        return deployment.after().values().stream()
-                .flatMap(app -> timeout(app).stream())
-                .min(Duration::compareTo)
-                .map(timeout -> deployment.startedAt().plus(timeout));
-    }
-
-    private static Optional<Duration> timeout(RunSpec app) {
-        String label = app.labels().get(TIMEOUT_LABEL);
-        return label != null && label.matches("\\d{1,9}")
-                ? Optional.of(Duration.ofSeconds(Long.parseLong(label)))
-                : Optional.empty();
-    }
-
     /** Removes ended instances, and expires unreachable ones, whether or not a deployment is running. */
     private boolean removeAndExpire(PathId id) {
         int before = builder.size();
@@ -187,7 +155,7 @@ public final class DeploymentReconciler {
 
     private boolean isExpired(RunSpec app, Instance instance) {
         return instance.condition().isUnreachable()
-                && deadline(app, instance, connectedAt, now)
+                && Deadlines.of(app, instance, connectedAt, now)
                         .filter(deadline -> !deadline.isAfter(now))
                         .isPresent();
     }
@@ -372,7 +340,7 @@ public final class DeploymentReconciler {
     }
 
     private void advance(Deployment deployment) {
-        if (deadline(deployment).filter(deadline -> !deadline.isAfter(now)).isPresent()) {
+        if (Deadlines.of(deployment).filter(deadline -> !deadline.isAfter(now)).isPresent()) {
             DeploymentLifecycle.fail(
                     builder,
                     deployment,

@@ -159,7 +159,7 @@ public final class ReconcileLoop {
         Instant next = NEVER;
         for (Instance instance : counts.unreachable() > 0 ? core.instances(id) : List.<Instance>of()) {
             if (instance.condition().isUnreachable()) {
-                Instant deadline = app.flatMap(definition -> DeploymentReconciler.deadline(
+                Instant deadline = app.flatMap(definition -> Deadlines.of(
                                 definition, instance, connectedAt, loop.clock().now()))
                         .orElse(NEVER);
                 next = deadline.isBefore(next) ? deadline : next;
@@ -182,9 +182,7 @@ public final class ReconcileLoop {
     }
 
     private void updateTimeout(String id) {
-        core.deployment(id)
-                .flatMap(DeploymentReconciler::deadline)
-                .ifPresent(deadline -> at(deadline, () -> expire(id)));
+        core.deployment(id).flatMap(Deadlines::of).ifPresent(deadline -> at(deadline, () -> expire(id)));
     }
 
     private void expire(String id) {
