@@ -62,6 +62,7 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
@@ -253,7 +254,8 @@ public final class Agent {
             AgentGateway gateway,
             TaskFetcher fetcher,
             Map<String, String> environment) {
-        return start(config, context, gateway, fetcher, environment, NodeFolders.NONE, Optional.empty());
+        return start(
+                config, context, gateway, fetcher, environment, NodeFolders.NONE, Optional.empty(), TaskNetworks.NONE);
     }
 
     /** The same for an agent whose node has more folders than the work folder, and perhaps a gateway for names. */
@@ -264,7 +266,8 @@ public final class Agent {
             TaskFetcher fetcher,
             Map<String, String> environment,
             NodeFolders node,
-            Optional<SharedGateway> names) {
+            Optional<SharedGateway> names,
+            TaskNetworks networks) {
         EventLoop loop = context.loop();
         WorkFolder work = WorkFolder.open(config.work());
         WorkerThreads threads = WorkerThreads.start(config.hostname());
@@ -289,7 +292,7 @@ public final class Agent {
                     config.version());
             AgentLogs logs = AgentLogs.of(config, context);
             Containerizers containerizers =
-                    containers.open(work.name(), logs.outputs(), loop, threads.executor(), names);
+                    containers.open(work.name(), logs.outputs(), loop, threads.executor(), names, networks);
             TaskServices services = new TaskServices(
                     loop,
                     threads.retrying(loop),

@@ -19,6 +19,7 @@ import io.slipway.agent.machine.NetworkFolders;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
 import io.slipway.runtime.loop.EventLoop;
@@ -92,7 +93,12 @@ record ContainerSetup(
      * @param name of the agent; unique on the machine
      */
     Containerizers open(
-            String name, TaskOutputs outputs, EventLoop loop, Executor blocking, Optional<SharedGateway> gateway)
+            String name,
+            TaskOutputs outputs,
+            EventLoop loop,
+            Executor blocking,
+            Optional<SharedGateway> gateway,
+            TaskNetworks cluster)
             throws IOException {
         AgentConfig.Containment containment = config.containers();
         ProcessSettings settings = new ProcessSettings(
@@ -105,7 +111,7 @@ record ContainerSetup(
                 containment.logFiles());
         ProcessContainerizer processes = new ProcessContainerizer(settings, isolation, loop, blocking);
         if (socket == null) {
-            return new Containerizers(Map.of(ContainerKind.PROCESS, processes));
+            return new Containerizers(Map.of(ContainerKind.PROCESS, processes), cluster);
         }
         DockerSettings docker = new DockerSettings(
                 socket,
@@ -122,10 +128,12 @@ record ContainerSetup(
                         containment.maxProcesses(),
                         containment.logBytes(),
                         containment.logFiles()));
-        return new Containerizers(Map.of(
-                ContainerKind.PROCESS,
-                processes,
-                ContainerKind.DOCKER,
-                new DockerContainerizer(docker, loop, processes, outputs, gateway)));
+        return new Containerizers(
+                Map.of(
+                        ContainerKind.PROCESS,
+                        processes,
+                        ContainerKind.DOCKER,
+                        new DockerContainerizer(docker, loop, processes, outputs, gateway, cluster)),
+                cluster);
     }
 }

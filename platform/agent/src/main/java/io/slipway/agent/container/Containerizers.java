@@ -3,6 +3,7 @@ package io.slipway.agent.container;
 import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -15,9 +16,22 @@ import org.jspecify.annotations.Nullable;
 public final class Containerizers implements AutoCloseable {
     private final Map<ContainerKind, Containerizer> byKind = new EnumMap<>(ContainerKind.class);
 
+    private final TaskNetworks cluster;
+
     /** @param byKind closed with this */
     public Containerizers(Map<ContainerKind, Containerizer> byKind) {
+        this(byKind, TaskNetworks.NONE);
+    }
+
+    /** The same on an agent that can have the container network. */
+    public Containerizers(Map<ContainerKind, Containerizer> byKind, TaskNetworks cluster) {
         this.byKind.putAll(byKind);
+        this.cluster = cluster;
+    }
+
+    /** Returns the container network. */
+    public TaskNetworks cluster() {
+        return cluster;
     }
 
     /**
@@ -46,7 +60,10 @@ public final class Containerizers implements AutoCloseable {
 
     /** Why the agent's engine can start no container now. Blocks. */
     public Optional<String> fault() {
-        return byKind.values().stream().flatMap(one -> one.fault().stream()).findFirst();
+        return byKind.values().stream()
+                .flatMap(one -> one.fault().stream())
+                .findFirst()
+                .or(cluster::fault);
     }
 
     /** The images of the agent's engine; empty without one. */

@@ -68,6 +68,7 @@ public final class TaskRecovery {
         CompletableFuture.allOf(recoveries.toArray(CompletableFuture[]::new))
                 .whenComplete((done, failure) -> services.loop().execute(() -> {
                     LOG.info("recovered {} tasks", number);
+                    services.networks().recovered();
                     tasks.endBrokenGroups();
                     deleteUnknown();
                     services.blocking().execute(() -> boot.save(services.checkpoints()));

@@ -18,6 +18,7 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -168,6 +169,31 @@ final class TaskContainer {
     }
 
     private void start(Function<ContainerSpec, CompletableFuture<Container>> launcher, Consumer<String> failed) {
+        CompletableFuture<Void> admitted = services.networks().admit(record.containerId(), record.task(), namespace());
+        if (admitted.isDone() && !admitted.isCompletedExceptionally()) {
+            startAdmitted(launcher, failed);
+            return;
+        }
+        admitted.whenComplete((any, refusal) -> threads.onLoop(() -> {
+            if (refusal == null) {
+                startAdmitted(launcher, failed);
+            } else {
+                failed.accept(String.valueOf(refusal.getMessage()));
+            }
+        }));
+    }
+
+    /** Closes the ports of a task that runs in its executor's container. */
+    void delegated() {
+        services.networks().running(record.containerId(), record.task(), namespace(), "", 0);
+    }
+
+    private String namespace() {
+        return Objects.requireNonNullElse(group(), record.containerId().value());
+    }
+
+    private void startAdmitted(
+            Function<ContainerSpec, CompletableFuture<Container>> launcher, Consumer<String> failed) {
         long from = services.loop().clock().nanoTime();
         holder().map(holder -> services.containerizers().networks().launch(spec(), holder, launcher))
                 .orElseGet(() -> launcher.apply(spec()))
@@ -204,6 +230,13 @@ final class TaskContainer {
     /** Continues with a container that runs or has ended: its end and its problems go to the listener. */
     void resume(Container found) {
         container = found;
+        services.networks()
+                .running(
+                        record.containerId(),
+                        record.task(),
+                        namespace(),
+                        found.direct(0).map(InetSocketAddress::getHostString).orElse(""),
+                        found.pid());
         found.exited()
                 .thenAccept(exit -> threads.onLoop(() -> {
                     if (exit.outOfMemory() != null) {
@@ -230,15 +263,7 @@ final class TaskContainer {
         TaskInfo task = record.task();
         return Optional.ofNullable(task.container())
                 .filter(info -> info.image() == null && info.hasOwnNetwork())
-                .map(info -> new ImageSpec(
-                        "",
-                        info,
-                        null,
-                        task.taskId(),
-                        Objects.requireNonNullElse(group(), record.containerId().value()),
-                        task.options(),
-                        Map.of(),
-                        0));
+                .map(info -> new ImageSpec("", info, null, task.taskId(), namespace(), task.options(), Map.of(), 0));
     }
 
     private ContainerSpec spec() {

@@ -18,7 +18,9 @@ import io.slipway.mesosapi.TaskOptions;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +93,7 @@ final class TaskReports {
                 report.exitCode(),
                 record.containerId(),
                 results,
-                new TaskStatus.Attached(executor(), Bytes.NONE, labels));
+                new TaskStatus.Attached(executor(), Bytes.NONE, withAddress(labels, record.containerId())));
         if (report.state().terminal()) {
             recordEnd(status);
         }
@@ -123,7 +125,9 @@ final class TaskReports {
                 container,
                 given.checks(),
                 new TaskStatus.Attached(
-                        executor(), given.attached().data(), given.attached().labels()));
+                        executor(),
+                        given.attached().data(),
+                        withAddress(given.attached().labels(), container)));
         if (status.state().terminal()) {
             recordEnd(status);
         }
@@ -139,7 +143,16 @@ final class TaskReports {
         return executor == null ? null : executor.id();
     }
 
+    /** An executor must not choose the address, or it could send the clients of its names anywhere. */
+    private Map<String, String> withAddress(Map<String, String> labels, ContainerId container) {
+        Map<String, String> all = new HashMap<>(labels);
+        all.remove(TaskNetworks.ADDRESS_LABEL);
+        services.networks().lease(container).ifPresent(lease -> all.put(TaskNetworks.ADDRESS_LABEL, lease.address()));
+        return all;
+    }
+
     private void recordEnd(TaskStatus report) {
+        services.networks().ended(record.containerId());
         String state = report.state().name();
         LOG.info("task {} is {}: {}", record.task().taskId(), state, report.message());
         services.metrics().count("agent.tasks.ended", "state", state);

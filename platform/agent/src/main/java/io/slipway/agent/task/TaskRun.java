@@ -353,6 +353,7 @@ public final class TaskRun {
             } else if (action instanceof TaskAction.Stop stop) {
                 stop(stop.grace());
             } else if (action instanceof TaskAction.Delegate) {
+                container.delegated();
                 events.executors().delegate(this, recovered);
             } else if (action instanceof TaskAction.StartChecks) {
                 startChecks();

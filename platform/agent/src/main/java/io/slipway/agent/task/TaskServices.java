@@ -10,6 +10,7 @@ import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.agent.secret.SecretFiles;
 import io.slipway.agent.volume.GroupFolders;
 import io.slipway.agent.volume.Volumes;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
@@ -43,6 +44,11 @@ public record TaskServices(
         String host,
         Map<String, String> agentEnvironment,
         ExecutorPort executorPort) {
+
+    /** Returns what gives tasks their addresses and closes their ports. */
+    public TaskNetworks networks() {
+        return containerizers.cluster();
+    }
 
     /** The folders that the tasks of a group share. */
     GroupFolders groupFolders() {

@@ -44,4 +44,13 @@ public enum ProxyKind {
         }
         return kinds;
     }
+
+    /** Returns those too that lead to it without a label: on the container network, its short names do. */
+    public static Set<ProxyKind> leadingTo(RunSpec app) {
+        Set<ProxyKind> kinds = of(app);
+        if (!VipLabel.wholeNames(app).isEmpty()) {
+            kinds.add(VIP);
+        }
+        return kinds;
+    }
 }

@@ -37,7 +37,7 @@ public record Watch(String task, Set<ProxyKind> kinds, int weight, Purpose purpo
     }
 
     private static List<Watch> all(AppEndpoints.Version version, Purpose purpose) {
-        Set<ProxyKind> kinds = ProxyKind.of(version.app());
+        Set<ProxyKind> kinds = ProxyKind.leadingTo(version.app());
         return version.endpoints().stream()
                 .filter(one -> one.state() == Endpoint.State.READY || one.state() == Endpoint.State.STANDBY)
                 .flatMap(one -> {
@@ -51,7 +51,9 @@ public record Watch(String task, Set<ProxyKind> kinds, int weight, Purpose purpo
     /** A virtual IP knows an instance of a pod by the task of the container that has its port. */
     private Stream<Watch> inPod(PodDefinition pod, Endpoint instance) {
         Set<ProxyKind> others = new HashSet<>(kinds);
-        others.remove(ProxyKind.VIP);
+        if (ProxyKind.of(pod).contains(ProxyKind.VIP)) {
+            others.remove(ProxyKind.VIP);
+        }
         Stream<Watch> behindVips = pod.containers().stream()
                 .filter(container -> container.endpoints().stream()
                         .anyMatch(port -> !VipLabel.of(pod, port.request(pod.usesHostNetwork()))

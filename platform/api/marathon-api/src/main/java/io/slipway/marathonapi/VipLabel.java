@@ -48,6 +48,13 @@ public record VipLabel(String target, int port) {
                         .toList();
     }
 
+    /** Returns the short names that lead to all ports of an app or pod, where the cluster has that. */
+    public static List<String> wholeNames(RunSpec spec) {
+        return spec.usesHostNetwork()
+                ? List.of()
+                : ShortNames.of(spec.id().toString(), spec.labels().get(ShortNames.LABEL));
+    }
+
     /** The value itself; for {@code group::80}, one for each short name of the app or pod with these labels. */
     public static Stream<String> named(PathId id, Map<String, String> labels, String value) {
         Matcher own = OWN_NAMES.matcher(value);

@@ -35,6 +35,9 @@ public final class FeedFollower implements AutoCloseable {
 
         /** Uses a page; throws if it is invalid. */
         void accept(byte[] page);
+
+        /** Notes that a master has answered without a page. */
+        default void refused(int status) {}
     }
 
     /**
@@ -65,6 +68,7 @@ public final class FeedFollower implements AutoCloseable {
                     copy.accept(response.body());
                     return true;
                 }
+                copy.refused(response.status());
             } catch (ExecutionException | RuntimeException e) {
                 LOG.debug("a master has sent no page", e);
             }

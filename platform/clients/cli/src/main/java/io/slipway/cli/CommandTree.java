@@ -25,6 +25,7 @@ import io.slipway.cli.history.HistoryCommand;
 import io.slipway.cli.image.ImageCommand;
 import io.slipway.cli.job.JobCommand;
 import io.slipway.cli.master.MasterCommands;
+import io.slipway.cli.network.NetworkCommand;
 import io.slipway.cli.node.NodeCommand;
 import io.slipway.cli.packages.PackageCommand;
 import io.slipway.cli.pipeline.PipelineCommand;
@@ -121,6 +122,7 @@ public final class CommandTree {
         nouns.put("spark", SparkCommand.class);
         nouns.put("node", NodeCommand.class);
         nouns.put("image", ImageCommand.class);
+        nouns.put("network", NetworkCommand.class);
         nouns.put("vip", VipCommand.class);
         nouns.put("edge", EdgeCommand.class);
         nouns.put("team", TeamCommand.class);

@@ -12,7 +12,7 @@ final class Headings {
     private static final List<Group> GROUPS = List.of(
             new Group("Daily work", "status deploy validate app pod job release package open"),
             new Group("Finding a cause", "health events history top capacity port-forward diagnose"),
-            new Group("More for apps", "group deployment secret volume import image vip edge"),
+            new Group("More for apps", "group deployment secret volume import image network vip edge"),
             new Group("Data and builds", "service pipeline spark ci"),
             new Group("Starting a cluster", "up demo install master agent config restore bundle"),
             new Group("Running a cluster", "node backup alert team quota policy auth audit"),

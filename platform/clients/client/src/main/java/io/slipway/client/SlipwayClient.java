@@ -122,6 +122,11 @@ public final class SlipwayClient {
         return api.get("/mesos_dns/v1/config").get("DNSOn").flag(false);
     }
 
+    /** Returns the container network. */
+    public Network network() {
+        return new Network(api);
+    }
+
     /** The virtual IPs. */
     public Vips vips() {
         return new Vips(api);

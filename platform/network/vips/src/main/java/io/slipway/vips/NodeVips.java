@@ -31,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,7 @@ public final class NodeVips implements AutoCloseable {
     private volatile @Nullable VipTable wanted;
     private volatile @Nullable VipTable applied;
     private volatile Mode mode;
+    private volatile BooleanSupplier yields = () -> false;
     private volatile UnitHealth health = UNIT.well("no virtual IPs are known yet");
 
     private volatile @Nullable DataPath path;
@@ -145,7 +147,12 @@ public final class NodeVips implements AutoCloseable {
 
     /** The address for clients on this machine. */
     public String localAddress(Vip vip) {
-        return mode == Mode.PROXY ? vip.localAddress() : vip.address();
+        return mode == Mode.PROXY && !yields.getAsBoolean() ? vip.localAddress() : vip.address();
+    }
+
+    /** Sends local clients to the rules of an agent on this machine, while there is one. A proxy hides their team. */
+    public void yieldWhile(BooleanSupplier agentIsHere) {
+        yields = agentIsHere;
     }
 
     /** See {@link DataPath#entrance}. Blocks. */

@@ -3,6 +3,7 @@ package io.slipway.node.agent;
 import io.slipway.agent.Agent;
 import io.slipway.events.EventFile;
 import io.slipway.events.EventsApi;
+import io.slipway.http.FeedFollower;
 import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.PathTable;
@@ -16,12 +17,21 @@ import io.slipway.node.settings.AgentSettings;
 import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.VipSettings;
 import io.slipway.output.NestedContainers;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.time.Clock;
 import io.slipway.topology.NodeNetwork;
+import io.slipway.topology.network.agent.AgentNetwork;
+import io.slipway.topology.network.agent.AgentNetworkApi;
+import io.slipway.topology.network.agent.PlanCopy;
+import io.slipway.vips.NodeVips;
+import io.slipway.vips.nft.Programs;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +72,7 @@ public final class AgentNode implements Node {
         AgentPorts ports = new AgentPorts(process, settings);
         EventFile events = process.openEventLog(home);
         CompletableFuture<Agent> running = new CompletableFuture<>();
+        AgentNetwork containers = containerNetwork(process, settings, ports, events);
         LocalAgents agents = LocalAgents.start(
                 process,
                 home,
@@ -72,7 +83,8 @@ public final class AgentNode implements Node {
                 loop -> ports.connectToMasters(loop, running),
                 ports.taskUrl(),
                 settings.stopTasks(),
-                Optional.empty());
+                Optional.empty(),
+                containers);
         Agent agent = agents.agents().get(0);
         running.complete(agent);
         NodeNetwork.Config config = new NodeNetwork.Config(
@@ -88,8 +100,14 @@ public final class AgentNode implements Node {
                                 ports.vipSources(),
                                 process.ids(),
                                 process.clock()));
-        HttpHandler api = new NestedContainers().inFrontOf(agent.handler());
-        ports.open(withTime(network.inFrontOf(withEvents(api, new EventsApi(events)), ports.units()), process.clock()));
+        HttpHandler api = new AgentNetworkApi(
+                containers,
+                Set.of(NodeVips.Mode.AUTO, NodeVips.Mode.NFTABLES)
+                        .contains(config.vips().mode()),
+                new NestedContainers().inFrontOf(agent.handler()));
+        List<Supplier<UnitHealth>> units = new ArrayList<>(ports.units());
+        units.add(containers::health);
+        ports.open(withTime(network.inFrontOf(withEvents(api, new EventsApi(events)), units), process.clock()));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {
@@ -102,6 +120,24 @@ public final class AgentNode implements Node {
             }
         });
         return new AgentNode(process, ports.url());
+    }
+
+    private static AgentNetwork containerNetwork(
+            ProcessContext process, AgentSettings settings, AgentPorts ports, EventFile events) {
+        AgentNetwork network = process.closers()
+                .add(
+                        "container network",
+                        new AgentNetwork(
+                                settings.listen().hostname(),
+                                settings.home(),
+                                Programs.SYSTEM,
+                                process.clock(),
+                                events));
+        process.closers()
+                .add(
+                        "the copy of the network's plan",
+                        new FeedFollower("network-copy", ports.vipSources(), new PlanCopy(network)));
+        return network;
     }
 
     private static HttpHandler withTime(HttpHandler agent, Clock clock) {

@@ -10,6 +10,7 @@ import io.slipway.artifacts.Fetcher;
 import io.slipway.artifacts.FetcherConfig;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.mesosapi.agent.AgentGateway;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
@@ -68,7 +69,8 @@ public record LocalAgents(List<Agent> agents) {
             Function<EventLoop, AgentGateway> gateway,
             URI frontDoor,
             boolean stopTasks,
-            Optional<SharedGateway> names) {
+            Optional<SharedGateway> names,
+            TaskNetworks networks) {
         Closers closers = process.closers();
         Fetcher fetcher = closers.add(
                 "fetcher",
@@ -98,7 +100,8 @@ public record LocalAgents(List<Agent> agents) {
                     new ArtifactsTaskFetcher(fetcher, threads, javaSource, frontDoor),
                     environment,
                     folders(home, process.distribution()),
-                    names));
+                    names,
+                    networks));
             closers.onClose("agent " + config.hostname(), () -> agent.close(stopTasks));
             agents.add(agent);
         }

@@ -16,6 +16,7 @@ import io.slipway.master.MasterConfig;
 import io.slipway.membership.LocalUpgrade;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Confinement;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.node.agent.LocalAgents;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
@@ -151,7 +152,8 @@ public final class LocalCluster implements Node {
                 loop -> controlPlane.master().agentGateway(),
                 URI.create(url),
                 settings.stopTasks(),
-                Optional.of(gateway(process, home, controlPlane, extraPorts, settings.stopTasks())));
+                Optional.of(gateway(process, home, controlPlane, extraPorts, settings.stopTasks())),
+                TaskNetworks.NONE);
         controlPlane.open(door, routes(agents.agents(), controlPlane.dns()));
         Optional<InetSocketAddress> dns = controlPlane.dns().server().map(DnsServer::address);
         process.announce(home, url);

@@ -85,7 +85,7 @@ import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.topology.discovery.DiscoveryApi;
 import io.slipway.topology.names.NodeDns;
-import io.slipway.topology.vips.ClusterVips;
+import io.slipway.topology.network.leader.NetworkApi;
 import io.slipway.ui.UiPages;
 import io.slipway.vips.VipsApi;
 import java.time.Duration;
@@ -155,7 +155,8 @@ public final class Components {
             Wiring.running(MesosDnsApi.COMPONENT, Components::dns).withoutPrefix(),
             Wiring.serving(
                     NodesApi.COMPONENT, context -> new NodesApi(context.shared().names()::zone)),
-            Wiring.running(VipsApi.COMPONENT, Components::vips),
+            Wiring.running(VipsApi.COMPONENT, NetworkWiring::vips),
+            Wiring.running(NetworkApi.COMPONENT, NetworkWiring::containers),
             Wiring.running(EndpointsApi.COMPONENT, Components::endpoints),
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
@@ -438,17 +439,6 @@ public final class Components {
         SharedComponents shared = context.shared();
         NodeDns dns = shared.network().dns();
         return Started.serving(shared.names().api(dns.server())).withHealth(dns::health);
-    }
-
-    private static Started vips(Wiring.Context context) {
-        Foundation base = context.base();
-        SharedComponents shared = context.shared();
-        return ClusterVips.start(
-                base.component("vips"),
-                shared.names(),
-                shared.scheduler(),
-                shared.network().vips(),
-                base.config().vips().networks());
     }
 
     private static Started endpoints(Wiring.Context context) {

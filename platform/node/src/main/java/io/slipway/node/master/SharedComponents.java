@@ -38,6 +38,7 @@ import io.slipway.scheduler.launch.TaskFactory;
 import io.slipway.services.Services;
 import io.slipway.topology.NodeNetwork;
 import io.slipway.topology.names.ClusterNames;
+import io.slipway.topology.network.leader.ClusterNetwork;
 import java.net.URI;
 import java.util.List;
 
@@ -65,6 +66,7 @@ record SharedComponents(
         VolumeBackups volumeBackups,
         ClusterProblems problems,
         ClusterNames names,
+        ClusterNetwork containers,
         NodeNetwork network) {
     /** @param leader the components of the leader, as a node of the cluster */
     static SharedComponents start(Foundation base, HttpTransport leader, Epochs epochs) {
@@ -118,6 +120,8 @@ record SharedComponents(
                 new VolumeBackups(Components.onSharedLoop(base), log),
                 new ClusterProblems(base.component("problems"), log),
                 names,
+                new ClusterNetwork(
+                        base.shared(), log, new NetworkSurroundings(names, master, scheduler, teams, policies, auth)),
                 network(base, names, leader));
     }
 

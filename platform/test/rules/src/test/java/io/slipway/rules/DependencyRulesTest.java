@@ -138,6 +138,7 @@ class DependencyRulesTest {
             "io.slipway.endpoints..",
             "io.slipway.dns.names..",
             "io.slipway.vips.table..",
+            "io.slipway.topology.network.plan..",
             "io.slipway.services.plan..",
             "io.slipway.autoscale.rule..",
             "io.slipway.scheduler.health..",

@@ -11,6 +11,7 @@ import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.topology.names.DirectoryWriter;
 import io.slipway.topology.vips.ClusterVips;
+import io.slipway.topology.vips.ContainerReach;
 import io.slipway.vips.copy.VipCopy;
 import io.slipway.vips.table.VipTable;
 import java.time.Duration;
@@ -80,7 +81,7 @@ final class NetworkNodes {
         Directory directory = new Directory(host -> List.of(address(host)), loop);
         DirectoryWriter writer =
                 new DirectoryWriter(directory, node.master(), scheduler.endpoints(), context.clock(), loop::schedule);
-        ClusterVips vips = new ClusterVips(context, directory, scheduler, List.of());
+        ClusterVips vips = new ClusterVips(context, directory, scheduler, List.of(), () -> ContainerReach.NONE);
         parts.put(
                 node,
                 new Parts(directory, new ZoneChanges(directory, context.ids().hex(4)), vips));

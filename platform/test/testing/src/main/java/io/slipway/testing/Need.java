@@ -61,6 +61,7 @@ public enum Need {
             "programs for images (apt-get install nginx-light postgresql-15 python3-pip python3-pg8000 python3-redis)",
             programs("/usr/sbin/nginx", "/usr/lib/postgresql/15/bin/initdb")
                     + " && /usr/bin/python3.11 -c 'import pip, pg8000, redis'"),
+    WIREGUARD("WireGuard (apt-get install wireguard-tools wireguard-go)", programs("wg", "wireguard-go")),
     SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
 
     private static final Map<Need, Boolean> PROBED = new ConcurrentHashMap<>();

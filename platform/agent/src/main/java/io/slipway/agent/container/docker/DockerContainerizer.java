@@ -24,6 +24,7 @@ import io.slipway.json.Json;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo.Network;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,7 +89,8 @@ public final class DockerContainerizer implements Containerizer {
             EventLoop loop,
             ProcessContainerizer processes,
             TaskOutputs outputs,
-            Optional<SharedGateway> gateway)
+            Optional<SharedGateway> gateway,
+            TaskNetworks cluster)
             throws IOException {
         this.settings = settings;
         this.loop = loop;
@@ -98,7 +100,7 @@ public final class DockerContainerizer implements Containerizer {
         ImageRecords records = new ImageRecords(settings.state().resolve("images.json"));
         this.images = new Images(engine, settings, loop.clock(), records);
         this.cleanup = new EngineCleanup(engine, settings, records);
-        this.networks = new GroupNetworks(engine);
+        this.networks = new GroupNetworks(engine, new EngineNetwork(engine, cluster));
         this.gateway = gateway;
         gateway.ifPresent(shared -> shared.register(settings));
         this.heldVolumes = new HeldVolumes(engine, settings, networks, new AtomicLong());
@@ -181,7 +183,9 @@ public final class DockerContainerizer implements Containerizer {
             // Nothing reads the result of the image's own check, and it would start commands during a backup's pause.
             request.putObject("Healthcheck").putArray("Test").add("NONE");
         }
-        networks.replaceDefault(request);
+        if (GroupNetworks.holderOf(image).isEmpty()) {
+            networks.choose(request, spec.id());
+        }
         ContainerNames names = new ContainerNames(settings, gateway, spec.environment());
         Optional<ContainerId> holder = GroupNetworks.holderOf(image);
         if (holder.isPresent()) {

@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
 final class GroupNetworks {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNetworks.class);
 
-    private static final String DEFAULT = "dcos";
-
+    private final EngineNetwork network;
     private final Engine engine;
     /** The holder of each container that has one. */
     private final Map<ContainerId, ContainerId> holders = new ConcurrentHashMap<>();
 
-    GroupNetworks(Engine engine) {
+    GroupNetworks(Engine engine, EngineNetwork network) {
+        this.network = network;
         this.engine = engine;
     }
 
@@ -47,12 +47,9 @@ final class GroupNetworks {
                         new ContainerId("group-" + UUID.nameUUIDFromBytes(group.getBytes(StandardCharsets.UTF_8))));
     }
 
-    /** The network that DC/OS has by default is the engine's bridge, unless the engine has one of that name. Blocks. */
-    void replaceDefault(ObjectNode request) throws EngineException {
-        if (request.at("/HostConfig/NetworkMode").asText().equals(DEFAULT)
-                && engine.find("/networks/" + DEFAULT).isEmpty()) {
-            request.withObject("/HostConfig").put("NetworkMode", "bridge");
-        }
+    /** See {@link EngineNetwork#choose}. */
+    void choose(ObjectNode request, ContainerId task) throws EngineException {
+        network.choose(request, task);
     }
 
     /** Notes that a container uses a holder, until {@link #leave}. */
@@ -81,7 +78,13 @@ final class GroupNetworks {
         }
         if (found.isEmpty()) {
             PauseImage.provide(engine);
-            replaceDefault(request);
+            choose(
+                    request,
+                    holders.entrySet().stream()
+                            .filter(user -> user.getValue().equals(holder))
+                            .map(Map.Entry::getKey)
+                            .findFirst()
+                            .orElse(holder));
             JsonNode unused = names.create(
                     request,
                     () -> engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request)));

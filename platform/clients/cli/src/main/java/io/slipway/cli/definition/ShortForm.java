@@ -35,6 +35,8 @@ record ShortForm(Draft draft, Member member) {
             AppDefinition.DEPLOYMENT_TIMEOUT_LABEL,
             "shortNames",
             ShortNames.LABEL,
+            "shareWith",
+            "SLIPWAY_SHARE",
             "movable",
             DataUse.MOVABLE_LABEL,
             "uniqueHosts",

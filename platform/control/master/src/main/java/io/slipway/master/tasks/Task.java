@@ -8,9 +8,11 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,5 +104,12 @@ public record Task(
             all.add(status);
         }
         return all.size() > STATUSES_MAX ? all.subList(1, all.size()) : all;
+    }
+
+    /** Returns its address on the container network; empty without one. */
+    public String address() {
+        return statuses.stream()
+                .flatMap(status -> Stream.ofNullable(status.attached().labels().get(TaskNetworks.ADDRESS_LABEL)))
+                .reduce("", (earlier, later) -> later);
     }
 }

@@ -30,9 +30,11 @@ record Drain(Duration notice, Set<ProxyKind> kinds, Duration limit) {
      * @param following the proxies that would take the task out of rotation; only asked if any lead to it
      */
     static Optional<Drain> of(RunSpec app, Supplier<Set<ProxyKind>> following) {
-        Set<ProxyKind> kinds = ProxyKind.of(app);
+        Set<ProxyKind> kinds = ProxyKind.leadingTo(app);
         Optional<Duration> delay = DrainLabels.seconds(app, DrainLabels.DELAY);
-        if (kinds.isEmpty() && delay.isEmpty()) {
+        if (ProxyKind.of(app).isEmpty()
+                && delay.isEmpty()
+                && (kinds.isEmpty() || !following.get().contains(ProxyKind.VIP))) {
             return Optional.empty();
         }
         return Optional.of(new Drain(

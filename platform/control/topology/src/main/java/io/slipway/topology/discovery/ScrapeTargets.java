@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Describes nodes and tasks as Prometheus' {@code http_sd_config} expects them. Pure. */
-final class ScrapeTargets {
+public final class ScrapeTargets {
     /** The labels of DC/OS, on a port or with the index on the task. */
     private static final String FORMAT = "DCOS_METRICS_FORMAT";
 
@@ -97,6 +99,13 @@ final class ScrapeTargets {
             }
         }
         return groups;
+    }
+
+    /** Returns the host ports of a task that have metrics. */
+    public static Set<Integer> ports(TaskInfo task) {
+        return task(task, PathId.ROOT, "").stream()
+                .map(group -> Integer.valueOf(group.targets().get(0).substring(1)))
+                .collect(Collectors.toSet());
     }
 
     private static boolean owns(TaskInfo task, int port) {

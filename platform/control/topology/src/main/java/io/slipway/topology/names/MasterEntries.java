@@ -200,7 +200,13 @@ final class MasterEntries implements Change.Listener {
         inherited.confirm(task.agentId().value(), key);
         return Optional.ofNullable(frameworks.get(task.frameworkId()))
                 .flatMap(framework -> TaskLabels.backend(
-                        task.info(), task.state(), frameworkId, framework, hostPorts(task), health(task)))
+                        task.info(),
+                        task.state(),
+                        frameworkId,
+                        framework,
+                        hostPorts(task),
+                        health(task),
+                        task.address()))
                 .map(zone::with)
                 .orElseGet(() -> zone.without(key));
     }

@@ -7,10 +7,14 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.runtime.text.ShortNames;
 import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.topology.network.plan.Cidr;
 import io.slipway.vips.table.Backend;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,10 +44,14 @@ public final class TaskLabels {
             String frameworkId,
             String framework,
             List<Integer> hostPorts,
-            @Nullable Boolean healthy) {
+            @Nullable Boolean healthy,
+            String address) {
         List<Entry.Port> labels = labels(task, framework, hostPorts);
         labels.addAll(shortNames(task, framework));
-        if (labels.isEmpty() || (state != TaskState.TASK_RUNNING && state != TaskState.TASK_KILLING)) {
+        Optional<Entry.Container> container =
+                Optional.of(address).filter(Cidr::isAddress).map(any -> container(task, framework, address, labels));
+        if ((labels.isEmpty() && container.filter(one -> !one.names().isEmpty()).isEmpty())
+                || (state != TaskState.TASK_RUNNING && state != TaskState.TASK_KILLING)) {
             return Optional.empty();
         }
         Optional<PathId> app = app(task, framework);
@@ -55,7 +63,34 @@ public final class TaskLabels {
                 app.map(id -> VipLabel.owner(id, task.labels())).orElse("the framework " + framework),
                 app.map(PathId::toString).orElse(""),
                 state(task, state, healthy).name(),
-                labels));
+                labels,
+                container));
+    }
+
+    private static Entry.Container container(TaskInfo task, String framework, String address, List<Entry.Port> labels) {
+        Map<String, Integer> ports = new HashMap<>();
+        Stream.ofNullable(task.container())
+                .flatMap(one -> one.portMappings().stream())
+                .forEach(mapping -> labels.stream()
+                        .filter(label -> label.number() == mapping.hostPort())
+                        .forEach(label -> ports.put(label.name(), mapping.containerPort())));
+        Stream.ofNullable(task.discovery())
+                .flatMap(one -> one.ports().stream())
+                .filter(port -> "container".equals(port.labels().get("network-scope")))
+                .forEach(port -> values(task, framework, port).forEach(value -> ports.put(value, port.number())));
+        return new Entry.Container(
+                address,
+                app(task, framework)
+                        .map(id -> ShortNames.of(id.toString(), task.labels().get(ShortNames.LABEL)))
+                        .orElse(List.of()),
+                ports);
+    }
+
+    private static Stream<String> values(TaskInfo task, String framework, DiscoveryInfo.Port port) {
+        return VipLabel.in(port.labels()).stream()
+                .flatMap(value -> app(task, framework)
+                        .map(id -> VipLabel.named(id, task.labels(), value))
+                        .orElseGet(() -> Stream.of(value)));
     }
 
     private static Optional<PathId> app(TaskInfo task, String framework) {
@@ -93,11 +128,7 @@ public final class TaskLabels {
         DiscoveryInfo discovery = task.discovery();
         for (DiscoveryInfo.Port port : discovery == null ? List.<DiscoveryInfo.Port>of() : discovery.ports()) {
             int number = "container".equals(port.labels().get("network-scope")) ? 0 : port.number();
-            VipLabel.in(port.labels()).stream()
-                    .flatMap(value -> app(task, framework)
-                            .map(id -> VipLabel.named(id, task.labels(), value))
-                            .orElseGet(() -> Stream.of(value)))
-                    .forEach(value -> found.add(new Entry.Port(number, value, port.protocol())));
+            values(task, framework, port).forEach(value -> found.add(new Entry.Port(number, value, port.protocol())));
         }
         task.labels().forEach((key, value) -> {
             Matcher name = OLD_NAME.matcher(key);

@@ -39,9 +39,14 @@ final class Claims {
      * @param stopping tasks that are about to be stopped; for removed apps, which have no endpoints
      */
     static List<Claim> of(
-            Zone zone, PersistentMap<PathId, AppEndpoints> apps, List<AppEndpoints> claiming, Set<String> stopping) {
+            Zone zone,
+            PersistentMap<PathId, AppEndpoints> apps,
+            List<AppEndpoints> claiming,
+            Set<String> stopping,
+            ContainerReach reach) {
         List<Claim> claims = new ArrayList<>();
-        claiming.forEach(app -> addDefinition(app.app(), claims));
+        claiming.forEach(app -> addDefinition(app.app(), reach, claims));
+        Map<String, String> domains = new HashMap<>();
         Map<String, Optional<Map<String, Endpoint>>> endpoints = new HashMap<>();
         Map<String, String> addresses = new HashMap<>();
         for (Entry.Agent agent : zone.agents()) {
@@ -70,10 +75,22 @@ final class Claims {
                         domain(label.name(), task.app(), task.framework()),
                         label.name(),
                         label.protocol(),
-                        backend));
+                        reach.choose(backend, label.name(), task.container())));
             }
+            // The tasks of a pod share one address, so one of them stands for all.
+            task.container()
+                    .filter(any ->
+                            endpoint.map(one -> one.taskId().equals(task.id())).orElse(true))
+                    .ifPresent(container -> container
+                            .names()
+                            .forEach(name -> claims.add(ContainerReach.whole(
+                                    task.owner(),
+                                    domains.computeIfAbsent(task.app(), Claims::groupDomain),
+                                    name,
+                                    new Backend(task.id(), container.address(), 0, state, weight)))));
         }
         claiming.forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
+        claims.addAll(domains.isEmpty() ? List.of() : ContainerReach.forOtherVersions(claims));
         return outsideSubgroups(claims, apps.keySet());
     }
 
@@ -157,12 +174,17 @@ final class Claims {
 
     /** Whether the definition asks for a virtual IP. */
     static boolean areIn(RunSpec app) {
-        return app.portRequests().stream()
-                .anyMatch(port -> !VipLabel.of(app, port).isEmpty());
+        return !VipLabel.wholeNames(app).isEmpty()
+                || app.portRequests().stream()
+                        .anyMatch(port -> !VipLabel.of(app, port).isEmpty());
     }
 
     /** So an app keeps its virtual IP while no task runs. */
-    private static void addDefinition(RunSpec app, List<Claim> claims) {
+    private static void addDefinition(RunSpec app, ContainerReach reach, List<Claim> claims) {
+        for (String name : reach.allPorts() ? VipLabel.wholeNames(app) : List.<String>of()) {
+            claims.add(ContainerReach.whole(
+                    VipLabel.owner(app.id(), app.labels()), groupDomain(app.id().toString()), name, null));
+        }
         for (PortRequest port : app.portRequests()) {
             for (String label : VipLabel.of(app, port)) {
                 for (String protocol : port.protocol().split(",", -1)) {
@@ -186,9 +208,11 @@ final class Claims {
 
     /** The group of a short name comes from the id alone, so no label can claim a name in another group. */
     private static String domain(String label, String app, String framework) {
-        return VipLabel.isInGroup(label)
-                ? ShortNames.domain(ShortNames.groupOf(app)).orElse("")
-                : framework;
+        return VipLabel.isInGroup(label) ? groupDomain(app) : framework;
+    }
+
+    private static String groupDomain(String app) {
+        return ShortNames.domain(ShortNames.groupOf(app)).orElse("");
     }
 
     /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */

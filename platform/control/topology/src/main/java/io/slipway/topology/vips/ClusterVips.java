@@ -30,6 +30,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +41,7 @@ public final class ClusterVips {
 
     private final Directory names;
     private final VipPlanner planner;
+    private final Supplier<ContainerReach> reach;
     private final EndpointFeed feed;
     private final Proxies proxies;
     private final EventLog events;
@@ -53,11 +56,18 @@ public final class ClusterVips {
             Zone zone,
             PersistentMap<PathId, AppEndpoints> apps,
             Set<String> draining,
+            ContainerReach reach,
             boolean complete,
             Set<String> heard) {}
 
     /** Without a timer and a data path: the caller calls {@link #tick}. */
-    public ClusterVips(ComponentContext context, Directory names, Scheduler scheduler, List<String> networks) {
+    public ClusterVips(
+            ComponentContext context,
+            Directory names,
+            Scheduler scheduler,
+            List<String> networks,
+            Supplier<ContainerReach> reach) {
+        this.reach = reach;
         this.planner = new VipPlanner(networks, Labels::framework);
         this.names = names;
         this.feed = scheduler.endpoints();
@@ -73,8 +83,13 @@ public final class ClusterVips {
      * @param networks where labels with an address may have it
      */
     public static Started start(
-            ComponentContext context, ClusterNames names, Scheduler scheduler, NodeVips own, List<String> networks) {
-        ClusterVips vips = new ClusterVips(context, names.directory(), scheduler, networks);
+            ComponentContext context,
+            ClusterNames names,
+            Scheduler scheduler,
+            NodeVips own,
+            List<String> networks,
+            Supplier<ContainerReach> reach) {
+        ClusterVips vips = new ClusterVips(context, names.directory(), scheduler, networks, reach);
         EventLoop.Timer timer = context.loop().every(TICK, () -> vips.tick(names.leads(), own.table()));
         return Started.serving(new VipsApi(vips.changes, () -> Optional.of(own)))
                 .withHealth(() -> vips.withRefusals(own.health()))
@@ -119,6 +134,7 @@ public final class ClusterVips {
                 names.zone(),
                 feed.apps(),
                 proxies.draining(ProxyKind.VIP),
+                reach.get(),
                 complete,
                 complete
                         ? Set.of()
@@ -127,6 +143,7 @@ public final class ClusterVips {
         if (planned.filter(last -> last.complete()
                         && last.zone() == input.zone()
                         && last.apps() == input.apps()
+                        && last.reach().equals(input.reach())
                         && last.draining().equals(input.draining()))
                 .isPresent()) {
             return;
@@ -137,12 +154,13 @@ public final class ClusterVips {
         nodes.addAll(addresses(input.zone(), input.zone().masters()));
         Set<Backend> outOfSight = Claims.outOfSight(before, input.zone(), input.apps());
         List<AppEndpoints> claiming = claimingApps.among(input.apps());
+        UnaryOperator<String> agentOf = input.reach().agents();
         VipTable next = planner.plan(
                 before,
-                Claims.of(input.zone(), input.apps(), claiming, stopping(before, input.draining())),
+                Claims.of(input.zone(), input.apps(), claiming, stopping(before, input.draining()), input.reach()),
                 nodes,
                 backend -> outOfSight.contains(backend)
-                        || (!complete && !input.heard().contains(backend.ip())));
+                        || (!complete && !input.heard().contains(agentOf.apply(backend.ip()))));
         next = new VipTable(
                 next.vips(),
                 Stream.concat(

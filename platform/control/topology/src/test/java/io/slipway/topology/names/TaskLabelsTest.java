@@ -34,7 +34,7 @@ class TaskLabelsTest {
                 new DiscoveryInfo("FRAMEWORK", "cart", List.of(ports)),
                 labels,
                 "*");
-        return TaskLabels.backend(task, state, "f", framework, List.of(31_000, 31_001), null);
+        return TaskLabels.backend(task, state, "f", framework, List.of(31_000, 31_001), null, "");
     }
 
     @Test

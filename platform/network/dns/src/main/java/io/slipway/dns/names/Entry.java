@@ -1,6 +1,8 @@
 package io.slipway.dns.names;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Something in the cluster that has names. A host is a name or an address of a machine. */
@@ -98,7 +100,8 @@ public sealed interface Entry {
             String owner,
             String app,
             String state,
-            List<Port> labels)
+            List<Port> labels,
+            Optional<Container> container)
             implements OnAgent {
         static final String KEYS = "backend/";
 
@@ -117,6 +120,14 @@ public sealed interface Entry {
             return key(frameworkId, id);
         }
     }
+
+    /**
+     * A task on the container network.
+     *
+     * @param names its short names
+     * @param ports the port in the container for each label that has one
+     */
+    record Container(String address, List<String> names, Map<String, Integer> ports) {}
 
     /** Whether a task has records. */
     enum Listed {

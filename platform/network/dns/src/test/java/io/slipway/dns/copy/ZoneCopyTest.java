@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +60,8 @@ class ZoneCopyTest {
                         "/web",
                         "/web",
                         "READY",
-                        List.of(new Entry.Port(1, "/web:80", "tcp"))))
+                        List.of(new Entry.Port(1, "/web:80", "tcp")),
+                        Optional.of(new Entry.Container("10.200.0.2", List.of("web"), Map.of("/web:80", 80)))))
                 .with(new Entry.Framework("f", "marathon", "", 7070)));
         IntStream.range(0, ZoneChanges.PAGE).forEach(number -> leader.change(zone -> zone.with(task(number))));
         leader.markComplete();

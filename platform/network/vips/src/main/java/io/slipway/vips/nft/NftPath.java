@@ -8,6 +8,7 @@ import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,9 @@ public final class NftPath implements DataPath {
     private static final Pattern FLOW = Pattern.compile(
             "(?m)^(tcp|udp) +[0-9]+ +[0-9]+ (?:ESTABLISHED )?src=\\S+ dst=(\\S+) sport=\\S+ dport=(\\S+)"
                     + " .*?src=(\\S+) dst=\\S+ sport=([0-9]+)");
+
+    private static final Pattern MOVABLE =
+            Pattern.compile("(?m)^(tcp|udp) +[0-9]+ +[0-9]+ (?:SYN_SENT )?src=\\S+ dst=(\\S+) .*?src=(\\S+)");
 
     private final NftRules rules;
     private final Programs programs;
@@ -54,13 +59,46 @@ public final class NftPath implements DataPath {
         }
         known = true;
         applied = table;
+        Set<List<String>> left = new HashSet<>();
         before.vips().changesTo(table.vips(), (key, old, vip) -> {
-            if (Objects.requireNonNullElse(vip, old).isUdp()) {
+            if (old != null && old.isWhole()) {
+                old.serving().forEach(backend -> left.add(List.of(old.address(), backend.ip())));
+                Stream.ofNullable(vip)
+                        .flatMap(one -> one.serving().stream())
+                        .forEach(backend -> left.remove(List.of(old.address(), backend.ip())));
+            } else if (Objects.requireNonNullElse(vip, old).isUdp()) {
                 forgetFlows(old, vip);
             } else if (old != null && vip != null) {
                 redirectAttempts(old, vip);
             }
         });
+        moveClients(left);
+    }
+
+    /** Ends the UDP flows and unanswered attempts from these addresses to these containers. Most nodes have none. */
+    private void moveClients(Set<List<String>> left) {
+        try {
+            String flows = left.isEmpty() ? "" : programs.run("", "conntrack", "-L", "--dst-nat");
+            for (List<String> flow : MOVABLE.matcher(flows)
+                    .results()
+                    .map(found -> List.of(found.group(2), found.group(3), found.group(1)))
+                    .distinct()
+                    .filter(one -> left.contains(one.subList(0, 2)))
+                    .toList()) {
+                deleteQuietly("conntrack -D --orig-dst " + flow.get(0) + " --reply-src " + flow.get(1)
+                        + (flow.get(2).equals("udp") ? " -p udp" : " -p tcp --state SYN_SENT"));
+            }
+        } catch (IOException e) {
+            lacksConntrack = true;
+        }
+    }
+
+    private void deleteQuietly(String command) {
+        try {
+            programs.run("", command.split(" "));
+        } catch (IOException e) {
+            LOG.debug("the flow has ended by itself", e);
+        }
     }
 
     private Optional<String> tryConntrack() {
@@ -192,13 +230,17 @@ public final class NftPath implements DataPath {
     /** By the names of counters. */
     private Optional<Map<String, Long>> openFlows() {
         try {
+            Set<String> ported =
+                    applied.vips().values().stream().map(NftRules::chain).collect(Collectors.toSet());
             return Optional.of(FLOW.matcher(programs.run("", "conntrack", "-L", "--dst-nat"))
                     .results()
                     .collect(Collectors.groupingBy(
-                            flow -> NftRules.counter(
-                                    flow.group(1) + "_" + flow.group(2) + "_" + flow.group(3),
-                                    flow.group(4),
-                                    flow.group(5)),
+                            flow -> {
+                                String chain = flow.group(1) + "_" + flow.group(2) + "_" + flow.group(3);
+                                return ported.contains(chain) || flow.group(1).equals("udp")
+                                        ? NftRules.counter(chain, flow.group(4), flow.group(5))
+                                        : NftRules.counter(Vip.ANY + "_" + flow.group(2) + "_0", flow.group(4), "0");
+                            },
                             Collectors.counting())));
         } catch (IOException e) {
             return Optional.empty();

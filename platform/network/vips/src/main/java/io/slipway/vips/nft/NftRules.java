@@ -24,15 +24,18 @@ record NftRules(String table) {
             table ip %1$s {
               map vips { type ipv4_addr . inet_proto . inet_service : verdict; }
               set down { type ipv4_addr . inet_proto . inet_service; }
-              chain pre { type nat hook prerouting priority -101; %2$s vmap @vips; }
-              chain out { type nat hook output priority -101; %2$s vmap @vips; }
+              map whole { type ipv4_addr : verdict; }
+              set whole_down { type ipv4_addr; }
+              chain pre { type nat hook prerouting priority -101; %2$s vmap @vips; ip daddr vmap @whole; }
+              chain out { type nat hook output priority -101; %2$s vmap @vips; ip daddr vmap @whole; }
               chain post {
                 type nat hook postrouting priority 99;
                 meta mark and %3$s != 0 meta mark set meta mark xor %3$s masquerade;
               }
               chain refuse { meta l4proto tcp reject with tcp reset; reject; }
-              chain down_forward { type filter hook forward priority -1; ct state new %2$s @down goto refuse; }
-              chain down_out { type filter hook output priority -1; ct state new %2$s @down goto refuse; }
+              chain dead { %2$s @down goto refuse; ip daddr @whole_down goto refuse; }
+              chain down_forward { type filter hook forward priority -1; ct state new goto dead; }
+              chain down_out { type filter hook output priority -1; ct state new goto dead; }
             }
             """;
 
@@ -65,13 +68,13 @@ record NftRules(String table) {
         Set<String> kept = next == null ? Set.of() : counters(next);
         lines.add("flush chain %s " + chain(vip));
         if (vip.serving().isEmpty()) {
-            lines.add("delete element %s down { " + element(vip) + " }");
+            lines.add("delete element %s " + (vip.isWhole() ? "whole_down" : "down") + " { " + element(vip) + " }");
         }
         counters(vip).stream()
                 .filter(counter -> !kept.contains(counter))
                 .forEach(counter -> lines.add("delete counter %s " + counter));
         if (!stays) {
-            lines.add("delete element %s vips { " + element(vip) + " }");
+            lines.add("delete element %s " + (vip.isWhole() ? "whole" : "vips") + " { " + element(vip) + " }");
             lines.add("delete chain %s " + chain(vip));
         }
     }
@@ -80,27 +83,29 @@ record NftRules(String table) {
     private static void add(Vip vip, List<String> lines) {
         lines.add("add chain %s " + chain(vip));
         counters(vip).forEach(counter -> lines.add("add counter %s " + counter));
-        lines.add("add element %s vips { " + element(vip) + " : goto " + chain(vip) + " }");
+        lines.add("add element %s " + (vip.isWhole() ? "whole" : "vips") + " { " + element(vip) + " : goto "
+                + chain(vip) + " }");
         List<Backend> serving = vip.serving();
         if (serving.isEmpty()) {
-            lines.add("add element %s down { " + element(vip) + " }");
+            lines.add("add element %s " + (vip.isWhole() ? "whole_down" : "down") + " { " + element(vip) + " }");
         }
         int left = serving.stream().mapToInt(Backend::weight).sum();
         for (int i = 0; i < serving.size(); i++) {
             int weight = serving.get(i).weight();
             lines.add("add rule %s " + chain(vip) + (left > weight ? " numgen random mod " + left + " < " + weight : "")
-                    + " meta l4proto " + vip.protocol() + " counter name " + counter(vip, serving.get(i))
+                    + (vip.isWhole() ? "" : " meta l4proto " + vip.protocol()) + " counter name "
+                    + counter(vip, serving.get(i))
                     + " meta mark set meta mark or " + MARK + " dnat to "
-                    + serving.get(i).place());
+                    + (vip.isWhole() ? serving.get(i).ip() : serving.get(i).place()));
             left -= weight;
         }
     }
 
     private static String element(Vip vip) {
-        return vip.address() + " . " + vip.protocol() + " . " + vip.port();
+        return vip.isWhole() ? vip.address() : vip.address() + " . " + vip.protocol() + " . " + vip.port();
     }
 
-    private static String chain(Vip vip) {
+    static String chain(Vip vip) {
         return vip.protocol() + "_" + vip.address() + "_" + vip.port();
     }
 

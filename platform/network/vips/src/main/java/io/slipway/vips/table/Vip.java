@@ -15,6 +15,9 @@ public record Vip(String name, String address, String protocol, int port, String
     /** The zone of their names. */
     public static final String ZONE = ClusterDomains.VIPS;
 
+    /** The protocol of one with the port 0, which leads to all ports of containers. One with a port comes first. */
+    public static final String ANY = "any";
+
     /** How the addresses of names begin. */
     static final String NAMED = "11.";
 
@@ -25,7 +28,7 @@ public record Vip(String name, String address, String protocol, int port, String
 
     /** What clients connect to. */
     public String place() {
-        return (name.isEmpty() ? address : name + "." + ZONE) + ":" + port;
+        return (name.isEmpty() ? address : name + "." + ZONE) + ":" + (isWhole() ? "*" : String.valueOf(port));
     }
 
     /** Identifies it in a {@link VipTable}. */
@@ -36,6 +39,11 @@ public record Vip(String name, String address, String protocol, int port, String
     /** Whether its name is a short name in a group. */
     public boolean isShortName() {
         return name.endsWith(ShortNames.SUFFIX);
+    }
+
+    /** Returns whether it has all ports and protocols. */
+    public boolean isWhole() {
+        return protocol.equals(ANY);
     }
 
     /** Whether its protocol is UDP. */

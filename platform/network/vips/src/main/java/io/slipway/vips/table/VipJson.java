@@ -14,7 +14,7 @@ public final class VipJson {
     /** What is read here becomes a part of rules for the kernel. */
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
 
-    private static final Pattern PROTOCOL = Pattern.compile("tcp|udp");
+    private static final Pattern PROTOCOL = Pattern.compile("tcp|udp|" + Vip.ANY);
 
     private VipJson() {}
 

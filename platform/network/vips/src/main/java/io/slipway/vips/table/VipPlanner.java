@@ -78,7 +78,7 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
             if (bid.isEmpty() || backend == null) {
                 return;
             }
-            if (backend.port() == 0) {
+            if (backend.port() == 0 && !bid.get().vip().isWhole()) {
                 refuse(claim, "its port is only in the container; give it a hostPort, such as 0");
             } else if (backend.port() < 0 || backend.port() > PORT_MAX) {
                 refuse(claim, "a task announces the port " + backend.port() + ", which does not exist");
@@ -105,6 +105,16 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
         private Optional<Bid> read(Claim claim) {
             try {
                 boolean inGroup = VipLabel.isInGroup(claim.label());
+                if (inGroup && claim.protocol().equals(Vip.ANY) && claim.label().endsWith(":*")) {
+                    String whole = shortName(
+                            claim.label()
+                                    .substring(
+                                            VipLabel.IN_GROUP.length(),
+                                            claim.label().length() - 2),
+                            claim.framework());
+                    return Optional.of(bid(
+                            new Vip(whole, addresses.of(whole), Vip.ANY, 0, claim.owner(), List.of()), claim.label()));
+                }
                 VipLabel label = VipLabel.parse(claim.label().substring(inGroup ? VipLabel.IN_GROUP.length() : 0));
                 String protocol =
                         claim.protocol().isEmpty() ? "tcp" : claim.protocol().toLowerCase(Locale.ROOT);

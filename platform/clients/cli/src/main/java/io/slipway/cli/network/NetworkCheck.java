@@ -1,0 +1,80 @@
+package io.slipway.cli.network;
+
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.json.Json;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Explains one way. */
+@Command(
+        name = "check",
+        description = {
+            "Says whether one workload reaches another, and why not.",
+            "An agent tries the TCP ports that are allowed. The exit code is 1 if a task is not reached."
+        },
+        footer = {
+            "%nExamples:",
+            "  slipway network check /shop/api /bank/db:5432",
+            "  slipway network check shop 10.0.0.12:31500",
+            "  slipway network check OUTSIDE /bank/kafka"
+        })
+final class NetworkCheck extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "FROM", description = "A team, the path of an app, pod or job, or OUTSIDE.")
+    private String from = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "TO",
+            description =
+                    "A path, a virtual IP's name or a task's address. A port's name or number can follow a colon.")
+    private String to = "";
+
+    private boolean reaches;
+
+    NetworkCheck(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Json check = client().network().check(from, target());
+        reaches = check.get("reaches").flag(false);
+        if (json()) {
+            terminal().json(check);
+            return;
+        }
+        terminal().line(from + (reaches ? " reaches " : " does not reach ") + to + ".");
+        Table table = new Table("TO", "NODE", "ADDRESS", "REACHED", "WHY");
+        List<Json> ways = check.get("ways").items();
+        ways.forEach(way -> table.row(
+                way.get("to").text(""),
+                way.get("node").text(""),
+                way.get("address").text(""),
+                way.get("reaches").flag(false) ? "yes" : "no",
+                way.get("reason").text("")));
+        table.print(terminal());
+        NetworkOutput.fixes(ways, terminal());
+    }
+
+    /** A virtual IP stands for the app that has it. */
+    private String target() {
+        String name = to.split(":", 2)[0];
+        return name.startsWith("/")
+                ? to
+                : client().vips().table().vips().stream()
+                        .filter(vip -> vip.owner().startsWith("/")
+                                && (vip.place().startsWith(name + ":")
+                                        || vip.address().equals(name)))
+                        .map(vip -> vip.owner() + to.substring(name.length()))
+                        .findFirst()
+                        .orElse(to);
+    }
+
+    @Override
+    protected int exitCode() {
+        return reaches ? 0 : 1;
+    }
+}

@@ -1,0 +1,58 @@
+package io.slipway.cli.network;
+
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.json.Json;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** Lists refused connections. */
+@Command(
+        name = "refused",
+        description = "Lists the connections that closed teams have refused, or would refuse while they are watched.",
+        footer = {"%nExamples:", "  slipway network refused"})
+final class NetworkRefused extends ApiCommand {
+    NetworkRefused(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Json found = client().network().refusals();
+        if (json()) {
+            terminal().json(found);
+            return;
+        }
+        found.get("unanswered")
+                .texts()
+                .forEach(host -> terminal()
+                        .note("slipway: warning: the agent on " + host
+                                + " does not answer, so its connections are missing."));
+        List<Json> refusals = found.get("refusals").items();
+        terminal()
+                .line(
+                        switch (found.get("teams").text("")) {
+                            case "closed" ->
+                                refusals.isEmpty() ? "No connection was refused." : "These connections were refused:";
+                            case "report" ->
+                                refusals.isEmpty()
+                                        ? "No connection so far would be refused."
+                                        : "Closed teams would refuse these connections:";
+                            default ->
+                                "Teams are not watched, so nothing new is listed; 'slipway network watch' starts that.";
+                        });
+        Table table = new Table("FROM", "SOURCE", "TO", "PORT", "NODE", "LAST");
+        refusals.forEach(one -> table.row(
+                one.get("from").text(""),
+                one.get("source").text(""),
+                one.get("to").text(""),
+                one.get("port").number(0) + "/" + one.get("protocol").text(""),
+                one.get("node").text(""),
+                one.get("last").text("").replaceFirst("\\.[0-9]+", "")));
+        if (!refusals.isEmpty()) {
+            table.print(terminal());
+        }
+        NetworkOutput.fixes(refusals, terminal());
+    }
+}

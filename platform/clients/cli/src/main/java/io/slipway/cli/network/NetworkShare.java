@@ -1,0 +1,76 @@
+package io.slipway.cli.network;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shares a service. */
+@Command(
+        name = "share",
+        description = "Lets other teams connect to an app, pod or group. No task is restarted.",
+        footer = {
+            "%nExamples:",
+            "  slipway network share /bank/kafka --with shop,lab",
+            "  slipway network share /bank/db --with shop --port 5432",
+            "  slipway network share /bank/db --with shop --remove"
+        })
+final class NetworkShare extends ApiCommand {
+    @Parameters(paramLabel = "PATH", description = "Path of an app, pod or group.")
+    private String path = "";
+
+    @Option(
+            names = "--with",
+            required = true,
+            split = ",",
+            paramLabel = "TEAM",
+            description = "A team, a package such as jenkins, ALL for all tasks, or OUTSIDE for everybody.")
+    private List<String> with = new ArrayList<>();
+
+    @Option(
+            names = "--port",
+            split = ",",
+            paramLabel = "PORT",
+            description = "Only these ports, by name or number, in place of earlier ones. Default: all.")
+    private List<String> ports = new ArrayList<>();
+
+    @Option(names = "--remove", description = "End the share, and its connections.")
+    private boolean remove;
+
+    NetworkShare(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        if (remove && !ports.isEmpty()) {
+            throw CommandException.usage(
+                    "--remove ends the whole share; to keep some ports, share those again without it.");
+        }
+        Json status = remove
+                ? client().network().unshare(path, with)
+                : client().network().share(path, with, ports);
+        NetworkOutput.warnings(status, terminal());
+        if (json()) {
+            terminal().json(status);
+            return;
+        }
+        String own = ("/" + path + "/").replaceAll("/+", "/");
+        List<Json> shares = status.get("shares").items().stream()
+                .filter(share -> {
+                    String other = share.get("path").text("") + "/";
+                    return own.startsWith(other) || other.startsWith(own);
+                })
+                .toList();
+        terminal().line(shares.isEmpty() ? path + " is not shared." : "These shares now apply to " + path + ":");
+        NetworkOutput.shares(shares, terminal());
+        if (!status.get("teams").text("").equals("closed")) {
+            terminal().line(NetworkOutput.teams(status));
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.slipway.topology.network.leader;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
+import io.slipway.http.paths.Started;
+import io.slipway.http.paths.Target;
+import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.RecordFields;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.replication.FormatLevelException;
+import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
+import io.slipway.topology.network.plan.Cidr;
+import io.slipway.topology.network.plan.NetworkPlan;
+import io.slipway.topology.network.plan.NetworkSettings;
+import io.slipway.topology.network.plan.NodeReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** {@code /slipway/v1/network}: the container network, closed teams and shares. Thread-safe. */
+public final class NetworkApi {
+    private static final String PREFIX = "/slipway/v1/network";
+    private static final Duration TICK = Duration.ofMillis(200);
+    private static final int READERS = 4;
+    private static final int QUEUED = 32;
+
+    private static final Routes<NetworkApi> ROUTES = Routes.of(
+            Route.of(
+                            "getNetwork",
+                            "GET",
+                            PREFIX,
+                            Need.VIEW,
+                            "Returns the settings of the container network, and the shares.")
+                    .shows(Shows.OWN)
+                    .returns(200, NetworkStatus.class)
+                    .by((api, request, path) -> answer(Runnable::run, () -> api.status(request, List.of()))),
+            Route.of(
+                            "changeNetwork",
+                            "PATCH",
+                            PREFIX,
+                            Need.ADMINISTER,
+                            "Switches the container network, or closes teams.")
+                    .reads(NetworkChange.class)
+                    .returns(200, NetworkStatus.class)
+                    .by((api, request, path) -> answer(api.worker, () -> api.change(request))),
+            Route.of(
+                            "listNetworkNodes",
+                            "GET",
+                            PREFIX + "/nodes",
+                            Need.VIEW,
+                            "Asks each agent whether the network works.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .query(Parameter.flag("probe", "Send packets of the full size through the tunnel."))
+                    .returns(200, NetworkNodes.class)
+                    .by((api, request, path) -> answer(
+                            api.readers, () -> api.nodes(query(request, "probe").equals("true")))),
+            Route.of(
+                            "listNetworkRefusals",
+                            "GET",
+                            PREFIX + "/refusals",
+                            Need.VIEW,
+                            "Lists the connections that closed teams refuse.")
+                    .shows(Shows.OWN)
+                    .returns(200, Explanations.NetworkRefusals.class)
+                    .by((api, request, path) ->
+                            answer(api.readers, () -> new Explanations(api.survey, Sight.of(request)).refusals())),
+            Route.of("checkNetwork", "GET", PREFIX + "/check", Need.VIEW, "Says whether one workload reaches another.")
+                    .shows(Shows.OWN)
+                    .query(
+                            Parameter.text("from", "A path, a team or OUTSIDE."),
+                            Parameter.text("to", "A path or an address, with a port after a colon."))
+                    .returns(200, Explanations.NetworkCheck.class)
+                    .by((api, request, path) -> answer(
+                            api.readers,
+                            () -> new Explanations(api.survey, Sight.of(request))
+                                    .check(query(request, "from"), query(request, "to")))),
+            Route.of(
+                            "changeNetworkShare",
+                            "POST",
+                            PREFIX + "/shares/{path...}",
+                            Need.CHANGE,
+                            "Shares a path with other teams, or ends that.")
+                    .about(Target.parameter("path"))
+                    .reads(ShareChange.class)
+                    .returns(200, NetworkStatus.class)
+                    .by((api, request, path) -> answer(api.readers, () -> api.share("/" + path.get("path"), request))),
+            Route.of(
+                            "awaitNetworkPlan",
+                            "GET",
+                            NetworkPlan.PATH,
+                            Need.NODE,
+                            "Waits for a change of the network's plan.")
+                    .by((api, request, path) -> api.network
+                            .since(query(request, "since"))
+                            .thenApply(page -> page.isPresent()
+                                    ? HttpResponse.json(200, page.get())
+                                    : HttpResponse.message(
+                                            503, "this master has no plan yet; try again in a moment"))));
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("network", PREFIX).serves(ROUTES);
+
+    private final ClusterNetwork network;
+    private final Survey survey;
+    private final EventLog events;
+    private final BooleanSupplier allPorts;
+    private final ExecutorService worker = threads("network", 1);
+    private final ExecutorService readers = threads("network-reader", READERS);
+
+    /** A share. It is not in effect if its label means a team that has been removed. */
+    private record NetworkShare(String path, String with, List<String> ports, boolean byLabel, boolean inEffect) {}
+
+    private record NetworkStatus(
+            boolean containers,
+            boolean allPorts,
+            String teams,
+            String range,
+            int mtu,
+            boolean wireguard,
+            List<String> trusted,
+            int agents,
+            List<NetworkShare> shares,
+            List<String> warnings) {}
+
+    private record NetworkNode(String host, String subnet, int containers, boolean current, List<String> problems) {}
+
+    private record NetworkNodes(List<NetworkNode> nodes) {}
+
+    private NetworkApi(Survey survey, EventLog events, BooleanSupplier allPorts) {
+        this.network = survey.network();
+        this.survey = survey;
+        this.events = events;
+        this.allPorts = allPorts;
+    }
+
+    /**
+     * Starts to publish plans and to watch the agents.
+     *
+     * @param context has the loop of {@code network}
+     * @param allPorts whether short names lead to all ports
+     */
+    public static Started start(
+            ComponentContext context,
+            ClusterNetwork network,
+            Function<String, CompletionStage<Optional<HttpHandler>>> agents,
+            BooleanSupplier allPorts) {
+        NetworkApi api = new NetworkApi(new Survey(network, agents, context.clock()), context.events(), allPorts);
+        Upkeep upkeep = new Upkeep(api.survey, api.worker);
+        EventLoop.Timer timer = context.loop().every(TICK, () -> {
+            network.tick();
+            upkeep.tick();
+        });
+        return Started.serving(ROUTES.router(api)).withHealth(upkeep::health).withClose(() -> {
+            timer.cancel();
+            network.withdraw();
+            api.worker.shutdownNow();
+            api.readers.shutdownNow();
+        });
+    }
+
+    private static ExecutorService threads(String name, int number) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                number, number, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(QUEUED), Daemons.named(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    private NetworkStatus status(HttpRequest request, List<String> warnings) {
+        NetworkPlan plan = network.plan();
+        NetworkSettings settings = plan.settings();
+        Sight sight = Sight.of(request);
+        return new NetworkStatus(
+                settings.containers(),
+                allPorts.getAsBoolean(),
+                settings.teams().word(),
+                settings.range().toString(),
+                settings.mtu(),
+                settings.wireguard(),
+                settings.trusted().stream().map(Cidr::toString).toList(),
+                plan.peers().size(),
+                plan.shares().stream()
+                        .filter(share -> sight.sees(share.path())
+                                || share.guest() == 0
+                                || (sight.sees("/" + share.with()) && AppWishes.isAlive(share, plan)))
+                        .map(share -> new NetworkShare(
+                                share.path(),
+                                share.with(),
+                                share.ports(),
+                                share.byLabel(),
+                                AppWishes.isAlive(share, plan)))
+                        .toList(),
+                warnings);
+    }
+
+    private NetworkStatus change(HttpRequest request) {
+        NetworkSettings before = network.settings();
+        NetworkStatus after = status(request, new Switches(survey, network).apply(body(request, NetworkChange.class)));
+        if (!before.equals(network.settings())) {
+            events.log(
+                    "network-changed",
+                    "reason",
+                    "the container network is " + (after.containers() ? "on" : "off") + "; teams: " + after.teams());
+        }
+        return after;
+    }
+
+    /** Waits for the agents with tasks at that path, so the share is in effect when the answer comes. */
+    private NetworkStatus share(String path, HttpRequest request) {
+        ShareChange change = body(request, ShareChange.class);
+        network.change(state -> change.applyTo(state, path, network.plan())).join();
+        Explanations now = new Explanations(survey, Sight.ALL);
+        List<String> warnings = new ArrayList<>(change.remove() ? List.of() : now.misses(path, change.ports()));
+        warnings.addAll(network.peers().isEmpty() ? List.of() : survey.awaitPlan(now.agentsOf(path)));
+        return status(request, warnings);
+    }
+
+    private NetworkNodes nodes(boolean probe) {
+        NetworkPlan plan = network.plan();
+        List<Survey.Answer> answers = survey.ask(survey.agents(), plan.settings(), probe, false);
+        Map<String, List<String>> problems = survey.problems(answers);
+        return new NetworkNodes(answers.stream()
+                .map(one -> new NetworkNode(
+                        one.host(),
+                        plan.peer(one.host())
+                                .map(peer -> peer.subnet().toString())
+                                .orElse(""),
+                        one.report().map(NodeReport::containers).orElse(0),
+                        survey.isCurrent(one),
+                        problems.getOrDefault(one.host(), List.of())))
+                .toList());
+    }
+
+    private static String query(HttpRequest request, String name) {
+        return request.query().first(name).orElse("");
+    }
+
+    /** A misspelt field is refused: without its ports, a share would open all. */
+    private static <T extends Record> T body(HttpRequest request, Class<T> type) {
+        JsonNode body = ParsedBody.take(request, JsonNode.class, Json::parse);
+        RecordFields.unknownAtTop(body, type).forEach(field -> {
+            throw ApiError.badRequest(field.inWords());
+        });
+        return JsonCodec.PLAIN.read(body, type);
+    }
+
+    private static CompletionStage<HttpResponse> answer(Executor threads, Supplier<?> work) {
+        return CompletableFuture.completedFuture(work)
+                .thenApplyAsync(Supplier::get, threads)
+                .<HttpResponse>thenApply(value -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(value)))
+                .exceptionally(NetworkApi::failure);
+    }
+
+    private static HttpResponse failure(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof ApiError error) {
+            return HttpResponse.message(error.status(), message);
+        } else if (cause instanceof IllegalArgumentException || cause instanceof FormatLevelException) {
+            return HttpResponse.message(cause instanceof FormatLevelException ? 409 : 400, message);
+        } else if (cause instanceof NotLeadingException || cause instanceof RejectedExecutionException) {
+            HttpResponse.Full busy =
+                    HttpResponse.message(503, "this master does not lead, or has too many such requests; try again");
+            return busy.withHeaders(busy.headers().with("Retry-After", "1"));
+        }
+        throw new CompletionException(cause);
+    }
+}

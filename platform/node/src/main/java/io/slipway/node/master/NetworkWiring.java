@@ -1,0 +1,44 @@
+package io.slipway.node.master;
+
+import io.slipway.http.paths.Started;
+import io.slipway.topology.network.leader.ClusterNetwork;
+import io.slipway.topology.network.leader.NetworkApi;
+import io.slipway.topology.vips.ClusterVips;
+import io.slipway.topology.vips.ContainerReach;
+import java.util.List;
+
+/** Starts the virtual IPs and the container network of a master. */
+final class NetworkWiring {
+    private NetworkWiring() {}
+
+    static Started vips(Wiring.Context context) {
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        ClusterNetwork containers = shared.containers();
+        shared.network().vips().yieldWhile(() -> {
+            List<String> own =
+                    shared.names().zone().addresses(base.config().master().hostname());
+            return containers.peers().stream().anyMatch(peer -> own.contains(peer.address()));
+        });
+        return ClusterVips.start(
+                base.component("vips"),
+                shared.names(),
+                shared.scheduler(),
+                shared.network().vips(),
+                base.config().vips().networks(),
+                () -> new ContainerReach(
+                        hasAllPorts(context), containers.settings().containers(), List.copyOf(containers.peers())));
+    }
+
+    static Started containers(Wiring.Context context) {
+        return NetworkApi.start(
+                Components.onSharedLoop(context.base()),
+                context.shared().containers(),
+                context.agents()::find,
+                () -> hasAllPorts(context));
+    }
+
+    private static boolean hasAllPorts(Wiring.Context context) {
+        return context.shared().containers().settings().containers();
+    }
+}
