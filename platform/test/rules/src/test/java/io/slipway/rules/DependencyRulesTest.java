@@ -150,7 +150,8 @@ class DependencyRulesTest {
 
     /** Classes in a pure package through which threads of several components meet. */
     private static final String SHARED =
-            "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)|io\\.slipway\\.marathonapi\\.JobRunner|io\\.slipway\\.placement\\.VolumeGuests";
+            "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)|io\\.slipway\\.marathonapi\\.JobRunner|io\\.slipway\\.placement\\.VolumeGuests"
+                    + "|io\\.slipway\\.mesosapi\\.agent\\.TaskNetworks";
 
     /** The folders of {@code platform/}. Each may use only those before it. */
     private static final List<String> FOLDERS =

@@ -58,7 +58,7 @@ final class VipList extends ApiCommand {
                 table.row(
                         i == 0 ? vip.key() : "",
                         i == 0 ? vip.owner() : "",
-                        backend.place(),
+                        backend.place().replaceFirst(":0$", ":*"),
                         backend.state().toLowerCase(Locale.ROOT),
                         usage.open() < 0 ? "?" : Format.number(usage.open()),
                         Format.number(usage.total()));

@@ -1,6 +1,8 @@
 package io.slipway.benchmarks.cluster;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.HealthReport;
@@ -9,6 +11,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
@@ -49,6 +52,8 @@ final class Fleet implements AutoCloseable {
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger ended = new AtomicInteger();
 
+    private volatile boolean addresses;
+
     /** On the loop. */
     private final List<Agent> all = new ArrayList<>();
 
@@ -77,6 +82,11 @@ final class Fleet implements AutoCloseable {
     /** The masters that agents try in turn. More can be added later. */
     void reaches(AgentGateway master) {
         masters.add(master);
+    }
+
+    /** Lets each later task have an address on the container network. */
+    void giveAddresses() {
+        addresses = true;
     }
 
     /** Starts agents. */
@@ -225,6 +235,13 @@ final class Fleet implements AutoCloseable {
                             loop.clock().now())
                     .withUuid(ids.uuid())
                     .on(id);
+            if (addresses) {
+                int number = all.indexOf(this);
+                String address = "10." + (200 + number / 256) + "." + number % 256 + "." + (2 + tasks.size());
+                status = status.with(
+                        status.checks(),
+                        new TaskStatus.Attached(null, Bytes.NONE, Map.of(TaskNetworks.ADDRESS_LABEL, address)));
+            }
             tasks.add(new FromAgent.RunningTask(framework, run.task(), status));
             started.incrementAndGet();
             waiting.add(new FromAgent.Update(framework, status, TaskState.TASK_RUNNING));
@@ -235,18 +252,19 @@ final class Fleet implements AutoCloseable {
             for (FromAgent.RunningTask task : tasks) {
                 if (which.test(task.task().taskId().value())) {
                     TaskStatus status = new TaskStatus(
-                            task.task().taskId(),
-                            TaskState.TASK_RUNNING,
-                            TaskStatus.Source.SOURCE_EXECUTOR,
-                            TaskStatus.Reason.REASON_TASK_HEALTH_CHECK_STATUS_UPDATED,
-                            "",
-                            info.id(),
-                            loop.clock().now(),
-                            ids.uuid(),
-                            healthy,
-                            new HealthReport(healthy, healthy ? 0 : 1, null, null, null, null),
-                            null,
-                            null);
+                                    task.task().taskId(),
+                                    TaskState.TASK_RUNNING,
+                                    TaskStatus.Source.SOURCE_EXECUTOR,
+                                    TaskStatus.Reason.REASON_TASK_HEALTH_CHECK_STATUS_UPDATED,
+                                    "",
+                                    info.id(),
+                                    loop.clock().now(),
+                                    ids.uuid(),
+                                    healthy,
+                                    new HealthReport(healthy, healthy ? 0 : 1, null, null, null, null),
+                                    null,
+                                    null)
+                            .with(CheckResults.NONE, task.latest().attached());
                     waiting.add(new FromAgent.Update(task.frameworkId(), status, TaskState.TASK_RUNNING));
                 }
             }

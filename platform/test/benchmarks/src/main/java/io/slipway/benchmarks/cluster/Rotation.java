@@ -119,7 +119,7 @@ public final class Rotation {
                 .toList();
     }
 
-    private static JsonNode call(HttpTransport master, HttpRequest request) {
+    static JsonNode call(HttpTransport master, HttpRequest request) {
         HttpResponse.Full response = master.send(request).join();
         if (response.status() >= 300) {
             throw new IllegalStateException(request.path() + ": " + response.status() + " " + response.text());

@@ -324,7 +324,8 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                 && cgroups.ofEngine().isEmpty()) {
             refuse(
                     admission,
-                    "while teams are closed, a container on the host's network needs Linux 5.13, nftables 0.9.9 and cgroups of version 2 on its agent; give it the network mode container/bridge");
+                    "while teams are closed, a container on the host's network needs Linux 5.13, nftables"
+                            + " 0.9.9 and cgroups of version 2 on its agent; give it the network mode container/bridge");
         }
     }
 
@@ -350,9 +351,9 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                     && cgroup.isEmpty()
                     && needsCgroup(task.tenant())
                     && Files.exists(Path.of("/proc/" + task.pid() + "/cwd"))) {
-                unknown.add(
-                        task.tenant().path()
-                                + " reaches all teams, because its container is on the host's network and the filter cannot match its cgroup; give it the network mode container/bridge");
+                unknown.add(task.tenant().path()
+                        + " reaches all teams, because its container is on the host's network and the"
+                        + " filter cannot match its cgroup; give it the network mode container/bridge");
             }
         }
         unfiltered = plan.settings().teams() == TeamMode.OPEN ? List.of() : List.copyOf(unknown);

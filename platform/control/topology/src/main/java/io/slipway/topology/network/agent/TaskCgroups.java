@@ -18,8 +18,12 @@ final class TaskCgroups {
     private static final Logger LOG = LoggerFactory.getLogger(TaskCgroups.class);
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
     private static final List<String> OF_ENGINE = List.of("slipway.slice", "slipway_lent.slice");
-    private static final String TRIAL =
-            "table inet slipnet_trial {\nset s { type cgroupsv2; }\nchain c { type filter hook output priority 0; socket cgroupv2 level 1 @s; }\n}\n";
+    private static final String TRIAL = """
+            table inet slipnet_trial {
+              set s { type cgroupsv2; }
+              chain c { type filter hook output priority 0; socket cgroupv2 level 1 @s; }
+            }
+            """;
 
     private final Programs programs;
     private final String prefix = Files.exists(ROOT.resolve("cgroup.controllers")) ? "" : "unified/";

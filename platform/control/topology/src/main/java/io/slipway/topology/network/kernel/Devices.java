@@ -23,7 +23,7 @@ public final class Devices {
     public static final int VXLAN_PORT = 4799;
     /** The same for WireGuard. */
     public static final int WIREGUARD_PORT = 4798;
-    /** The filter answers datagrams to this port at the tunnel's address with an error, which shows that they arrive. */
+    /** The filter answers datagrams to this port at the tunnel's address with an error, which a probe awaits. */
     public static final int PROBE_PORT = 9;
     /** The name of the VXLAN device. */
     public static final String TUNNEL = "slipvx";
@@ -189,8 +189,8 @@ public final class Devices {
     private void wireguard() {
         if (!settings.wireguard()) {
             if (has("^4798:.*lookup 4798")) {
-                script.add(
-                        "ip rule delete pref 4798 lookup 4798; ip route flush table 4798; ip link delete slipwg || true");
+                script.add("ip rule delete pref 4798 lookup 4798; ip route"
+                        + " flush table 4798; ip link delete slipwg || true");
             }
             return;
         }
@@ -198,7 +198,8 @@ public final class Devices {
         rule(WIREGUARD_PORT, Marks.WRAPPED);
         unless(
                 ": slipwg: ",
-                "ip link add slipwg type wireguard 2>/dev/null || setsid -w \"$(command -v wireguard-go || command -v wireguard)\" slipwg </dev/null >/dev/null 2>&1");
+                "ip link add slipwg type wireguard 2>/dev/null || setsid -w \"$(command -v"
+                        + " wireguard-go || command -v wireguard)\" slipwg </dev/null >/dev/null 2>&1");
         List<String> peers = differences(
                 KEY,
                 site.others().stream().map(peer -> peer.key() + "\t" + peer.address() + "/32"),

@@ -105,7 +105,8 @@ final class FilterChains {
         put.accept("PORTED", "meta l4proto { tcp, udp }");
         put.accept(
                 "NOTE",
-                "update @refused { ct mark . ct original ip saddr . ct reply ip saddr . meta l4proto . ct reply proto-src }");
+                "update @refused { ct mark . ct original ip saddr . ct"
+                        + " reply ip saddr . meta l4proto . ct reply proto-src }");
         values.put(
                 "TRUSTED",
                 site.plan().settings().trusted().stream().map(Cidr::toString).toList());

@@ -66,7 +66,7 @@ public record Ruleset(String frame, Map<String, Set<String>> elements) {
         return script.toString();
     }
 
-    /** Returns whether the output of {@code nft -j list table} has as many rules and elements as this, and is active. */
+    /** Returns whether the output of {@code nft -j list table} has as many rules and elements, and is active. */
     public boolean isIn(JsonNode listing) {
         long rules = frame.lines().filter(line -> line.startsWith("  ")).count();
         return parts(listing, "rule").count() == rules

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNetwork.class);
     private static final Duration WAIT = Duration.ofSeconds(5);
+    private static final int PATIENT_TICKS = 10;
 
     private final NetworkCore core = new NetworkCore();
     private final Shell<NetworkCore, NetworkState.Changed, NetworkState> shell;
@@ -38,11 +39,13 @@ public final class ClusterNetwork {
     /** What is durable; null unless this master leads. Owned by the loop. */
     private @Nullable NetworkState durable;
 
+    private long ticksWithoutApps;
+
     /** Joins the log, which must not have been started yet. */
     public ClusterNetwork(ComponentContext context, ReplicatedLog log, Surroundings cluster) {
         this.cluster = cluster;
         this.feed = new VersionedFeed<>(context.ids().hex(4), 1);
-        this.shell = new Shell<>(context.loop(), log, "network", core, this::publish, new Leading());
+        this.shell = new Shell<>(context.loop(), log, "network", core, this::committed, new Leading());
     }
 
     /** Returns the settings as this master knows them. */
@@ -91,10 +94,21 @@ public final class ClusterNetwork {
         if (durable == null || !cluster.leads()) {
             return;
         }
+        // The endpoints may follow the log a moment later, and a plan without edge would cut its connections.
+        if (!durable.peers().isEmpty() && cluster.apps().isEmpty() && ticksWithoutApps++ < PATIENT_TICKS) {
+            return;
+        }
         publish(durable);
         if (shell.formatLevel() >= shell.firstLevel()
                 && !withLabels(core.state()).equals(core.state())) {
             CompletableFuture<?> unused = change(this::withLabels);
+        }
+    }
+
+    private void committed(NetworkState state) {
+        durable = state;
+        if (feed.present().isPresent()) {
+            publish(state);
         }
     }
 
@@ -104,7 +118,6 @@ public final class ClusterNetwork {
 
     /** A plan that lacks a master would refuse that one's checks, so the first of a leader waits for their names. */
     private void publish(NetworkState state) {
-        durable = state;
         wishes.read(cluster.apps());
         boolean off = state.peers().isEmpty() && !state.settings().containers();
         NetworkPlan next = off ? NetworkPlan.OFF : plan(state);

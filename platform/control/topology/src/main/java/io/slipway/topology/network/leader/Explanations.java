@@ -107,20 +107,13 @@ final class Explanations {
             throw new ApiError(
                     404,
                     "no task runs at '" + to
-                            + "'; expected the path of a running app, pod, job or group, or an address, such as /bank/db:5432");
+                            + "'; expected the path of a running app, pod, job"
+                            + " or group, or an address, such as /bank/db:5432");
         }
         Optional<Placed> client = tasks.stream()
                 .filter(task -> task.tenant().isWithin(path(from)))
                 .findFirst();
-        int sender = from.equals(Share.OUTSIDE)
-                ? Party.OUTSIDE
-                : client.map(task -> new Audience(plan, task.tenant()).id())
-                        .or(() -> plan.party(from).map(Party::id))
-                        .orElseThrow(
-                                () -> new ApiError(
-                                        404,
-                                        "'" + from
-                                                + "' is in no team and has no running task; expected a team, a path such as /shop/api, or OUTSIDE"));
+        int sender = sender(from, client);
         if (!sight.sees(path(from)) && !sight.sees(servers.get(0).tenant().path())) {
             throw new ApiError(403, Sight.hidden("the way from " + from + " to " + to));
         }
@@ -157,6 +150,17 @@ final class Explanations {
                 to,
                 ways.stream().allMatch(ofTask -> ofTask.stream().anyMatch(NetworkWay::reaches)),
                 ways.stream().flatMap(List::stream).toList());
+    }
+
+    private int sender(String from, Optional<Placed> client) {
+        return from.equals(Share.OUTSIDE)
+                ? Party.OUTSIDE
+                : client.map(task -> new Audience(plan, task.tenant()).id())
+                        .or(() -> plan.party(from).map(Party::id))
+                        .orElseThrow(() -> new ApiError(
+                                404,
+                                "'" + from + "' is in no team and has no running task;"
+                                        + " expected a team, a path such as /shop/api, or OUTSIDE"));
     }
 
     private Map<String, String> tried(Placed client, List<String> addresses) {
@@ -211,7 +215,8 @@ final class Explanations {
                     false,
                     sender == Party.OUTSIDE
                             ? "only its container has the port; publish it"
-                            : "only its container has the port, and that is not on the container network; give the port a hostPort, or restart the app while the network is on",
+                            : "only its container has the port, and that is not on the container network;"
+                                    + " give the port a hostPort, or restart the app while the network is on",
                     "");
         }
         Optional<String> allowed = new Audience(plan, tenant).reason(sender, port);

@@ -68,14 +68,16 @@ record Switches(Survey survey, ClusterNetwork network) {
                 "teams can only be closed with logins and enforced policies; see 'slipway policy enforce'");
         refuseIf(
                 next.teams() == TeamMode.CLOSED && before.teams() == TeamMode.OPEN && !force,
-                "nobody knows yet what would be refused; run 'slipway network watch', and later 'slipway network refused'");
+                "nobody knows yet what would be refused; run 'slipway"
+                        + " network watch', and later 'slipway network refused'");
         refuseIf(
                 !next.range().equals(before.range()) && !network.peers().isEmpty(),
                 "the range " + before.range()
                         + " is in use; run 'slipway network off', and restart the apps that have an address");
         if (before.containers() && !next.containers() && !force) {
             refuseIfAny(
-                    "the network stays on, because the next tasks of these apps could not be reached without it. Use --force, and then deploy their Compose files again",
+                    "the network stays on, because the next tasks of these apps could not be"
+                            + " reached without it. Use --force, and then deploy their Compose files again",
                     network.dependentApps());
         }
     }
