@@ -324,8 +324,9 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                 && cgroups.ofEngine().isEmpty()) {
             refuse(
                     admission,
-                    "while teams are closed, a container on the host's network needs Linux 5.13, nftables"
-                            + " 0.9.9 and cgroups of version 2 on its agent; give it the network mode container/bridge");
+                    "while teams are closed, a container on the host's network needs Linux 5.13,"
+                            + " nftables 0.9.9 and cgroups of version 2 on its agent;"
+                            + " give it the network mode container/bridge");
         }
     }
 
