@@ -18,6 +18,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -112,6 +113,14 @@ public final class WebClient {
                 }
             }
         }
+    }
+
+    /** Sends a request once, and returns where the server redirects it, without going there. */
+    public Optional<String> location(HttpRequest request) throws IOException {
+        HttpResponse<InputStream> response =
+                new WatchedBody(silence, () -> {}).exchange(client, to(request.uri(), request, true));
+        response.body().close();
+        return response.headers().firstValue("Location");
     }
 
     /** {@link #send(HttpRequest)} on a thread of its own. */

@@ -21,6 +21,9 @@ final class SsoCommand {
         terminal.line("client:  " + sso.get("clientId").text("")
                 + (sso.get("hasClientSecret").flag(false) ? ", with a secret" : ", without a secret"));
         terminal.line("scopes:  " + String.join(" ", sso.get("scopes").texts()));
+        sso.get("parameters")
+                .fields()
+                .forEach((name, value) -> terminal.line("sends:   " + name + "=" + value.text("")));
         terminal.line("claims:  " + sso.get("nameClaim").text("") + " for names, "
                 + sso.get("groupsClaim").text("") + " for groups");
         terminal.line(

@@ -72,7 +72,7 @@ final class SsoSet extends ApiCommand {
             names = "--scope",
             paramLabel = "SCOPE",
             description = "Scope to ask for. Repeatable. Default: openid, profile, email, groups and offline_access,"
-                    + " as far as the provider lists them.")
+                    + " as far as the provider allows them.")
     private List<String> scopes = List.of();
 
     @Option(
@@ -84,8 +84,16 @@ final class SsoSet extends ApiCommand {
     @Option(
             names = "--groups-claim",
             paramLabel = "CLAIM",
-            description = "Claim with the groups, such as realm_access.roles. Default: groups.")
+            description =
+                    "Claim with the groups, such as realm_access.roles, or several with commas." + " Default: groups.")
     private @Nullable String groupsClaim;
+
+    @Option(
+            names = "--parameter",
+            paramLabel = "NAME=VALUE",
+            description = "Parameter of the login request, such as access_type=offline. Repeatable."
+                    + " An empty value removes it.")
+    private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
             names = "--recheck",
@@ -131,7 +139,10 @@ final class SsoSet extends ApiCommand {
         put(change, "groupsClaim", groupsClaim);
         Optional.ofNullable(recheck).ifPresent(time -> change.put("recheckSeconds", Json.of(time.toSeconds())));
         Optional.ofNullable(validFor).ifPresent(time -> change.put("validSeconds", Json.of(time.toSeconds())));
+        parameters.forEach((name, value) -> change.put(
+                "parameters", change.getOrDefault("parameters", Json.object()).with(name, value)));
         Json sso = client().accounts().changeSso(Json.object(change));
+        GoogleAdvice.of(sso).forEach(advice -> terminal().note("slipway: warning: " + advice + "."));
         if (json()) {
             terminal().json(sso);
         } else {

@@ -1,5 +1,6 @@
 package io.slipway.access.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.sso.LoginAttempt;
 import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.users.AuthError;
@@ -13,9 +14,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +41,20 @@ record SsoApi(SingleSignOn sso) {
                     .by((api, request, path) ->
                             Bodies.guarded(() -> api.sso.remove().thenApply(done -> HttpResponse.empty(204)))));
 
+    /** The parameters on which the code flow and its safety depend. */
+    private static final Set<String> OWN_PARAMETERS = Set.of(
+            "client_id",
+            "code_challenge",
+            "code_challenge_method",
+            "nonce",
+            "redirect_uri",
+            "request",
+            "request_uri",
+            "response_mode",
+            "response_type",
+            "scope",
+            "state");
+
     private static final Duration TIME_MAX = Duration.ofDays(30);
     private static final Provider DEFAULTS = new Provider(
             "",
@@ -44,7 +62,7 @@ record SsoApi(SingleSignOn sso) {
             "",
             "",
             List.of(),
-            new Provider.ClaimNames(List.of(), "preferred_username", "groups"),
+            new Provider.ClaimNames(List.of(), "preferred_username", "groups", Map.of()),
             List.of(),
             Duration.ofMinutes(5),
             Duration.ofHours(12),
@@ -60,6 +78,7 @@ record SsoApi(SingleSignOn sso) {
             List<String> scopes,
             Optional<String> nameClaim,
             Optional<String> groupsClaim,
+            Map<String, String> parameters,
             List<RoleOfGroup> addRoles,
             List<RoleOfGroup> removeRoles,
             Optional<Long> recheckSeconds,
@@ -81,6 +100,7 @@ record SsoApi(SingleSignOn sso) {
             List<String> scopes,
             String nameClaim,
             String groupsClaim,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters,
             List<RoleOfGroup> roles,
             long recheckSeconds,
             long validSeconds,
@@ -157,7 +177,22 @@ record SsoApi(SingleSignOn sso) {
         return new Provider.ClaimNames(
                 change.scopes.isEmpty() ? old.scopes() : change.scopes,
                 required("nameClaim", change.nameClaim.orElse(old.name())),
-                required("groupsClaim", change.groupsClaim.orElse(old.groups())));
+                required("groupsClaim", change.groupsClaim.orElse(old.groups())),
+                parameters(change, old));
+    }
+
+    /** An empty value removes a parameter. */
+    private static Map<String, String> parameters(Change change, Provider.ClaimNames old) {
+        Map<String, String> all = new HashMap<>(old.parameters());
+        for (String name : change.parameters.keySet()) {
+            if (!name.matches("[\\w.-]+") || OWN_PARAMETERS.contains(name)) {
+                throw AuthError.invalid("parameters '" + name
+                        + "': expected a name such as access_type, and none that Slipway sets itself");
+            }
+        }
+        all.putAll(change.parameters);
+        all.values().removeIf(value -> value == null || value.isEmpty());
+        return all;
     }
 
     private static List<Provider.GroupRole> roles(Change change, Provider old) {
@@ -223,6 +258,7 @@ record SsoApi(SingleSignOn sso) {
                 provider.claims().scopes(),
                 provider.claims().name(),
                 provider.claims().groups(),
+                provider.claims().parameters(),
                 roles,
                 provider.recheck().toSeconds(),
                 provider.validFor().toSeconds(),

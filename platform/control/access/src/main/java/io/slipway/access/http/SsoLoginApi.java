@@ -138,7 +138,10 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
                         "the provider answers " + query.first("error").orElse("without a code")
                                 + query.first("error_description")
                                         .map(text -> ": " + text)
-                                        .orElse("")))
+                                        .orElse("")
+                                + (query.all("error").contains("invalid_scope")
+                                        ? ". An admin can name the scopes with 'slipway auth sso set --scope SCOPE'"
+                                        : "")))
                 : sso.finish(
                         provider, pending.attempt, code, uid -> issuer.audit().login(request, uid, "", 403));
         return user.thenApply(known -> loggedIn(request, provider, pending, known))

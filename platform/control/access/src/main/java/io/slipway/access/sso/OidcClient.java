@@ -42,6 +42,8 @@ import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Provider;
 import io.slipway.runtime.time.Clock;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +52,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +65,8 @@ import org.jspecify.annotations.Nullable;
 final class OidcClient {
     static final String REFUSES_CLIENT = "the provider refuses the client";
 
-    private static final List<String> USUAL_SCOPES = List.of("openid", "profile", "email", "groups", "offline_access");
+    private static final String OFFLINE = "offline_access";
+    private static final List<String> USUAL_SCOPES = List.of("openid", "profile", "email", "groups", OFFLINE);
     private static final Set<String> WRONG_CLIENT = Set.of("invalid_client", "unauthorized_client");
 
     private final Provider provider;
@@ -75,12 +79,18 @@ final class OidcClient {
         this.connection = new ProviderConnection(provider.authority(), clock);
         URI address = safe(
                 "issuer", URI.create(provider.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration"));
+        String described = connection.get(address);
+        if (described.contains("/{tenantid}")) {
+            throw ProviderConnection.failure(
+                    "the issuer " + provider.issuer() + " stands for all tenants; put the id of your tenant into it");
+        }
         try {
-            this.metadata = OIDCProviderMetadata.parse(connection.get(address));
+            this.metadata = OIDCProviderMetadata.parse(described);
         } catch (ParseException e) {
             throw ProviderConnection.failure(
                     address + " does not describe an OpenID Connect provider: " + e.getMessage());
         }
+
         if (!metadata.getIssuer().getValue().equals(provider.issuer())) {
             throw ProviderConnection.failure("the provider calls itself '" + metadata.getIssuer() + "', not '"
                     + provider.issuer() + "'; the issuer must be exactly that");
@@ -99,11 +109,39 @@ final class OidcClient {
     }
 
     /** The scopes for name, groups and refresh tokens, as far as the provider has them. */
-    List<String> usualScopes() {
+    private List<String> usualScopes() {
         Scope known = Objects.requireNonNullElse(metadata.getScopes(), new Scope("profile", "email"));
         return USUAL_SCOPES.stream()
                 .filter(scope -> scope.equals("openid") || known.contains(scope))
                 .toList();
+    }
+
+    /**
+     * The scopes to store. Keycloak lists those of all its clients, and refuses a login that has one of another client.
+     * So the usual ones are narrowed to what this client may ask for, and those of the admin are checked.
+     */
+    List<String> allowedScopes(LoginAttempt madeUp) {
+        List<String> given = provider.claims().scopes();
+        List<String> wanted = given.isEmpty() ? usualScopes() : given;
+        if (!refuses(madeUp, wanted)) {
+            return wanted;
+        }
+        List<String> refused = wanted.stream()
+                .filter(scope -> !scope.equals("openid") && refuses(madeUp, List.of(scope)))
+                .toList();
+        if (!given.isEmpty() && !refused.isEmpty()) {
+            throw ProviderConnection.failure(
+                    "the client '" + provider.clientId() + "' may not ask for " + String.join(", ", refused)
+                            + " (invalid_scope); allow that at the provider, or name the other scopes with --scope");
+        }
+        return wanted.stream().filter(scope -> !refused.contains(scope)).toList();
+    }
+
+    private boolean refuses(LoginAttempt madeUp, List<String> scopes) {
+        return connection
+                .location(start(madeUp, scopes, Map.of("prompt", "none")))
+                .filter(back -> back.contains("error=invalid_scope"))
+                .isPresent();
     }
 
     /** Checks the keys, and the client's id and secret: providers refuse a wrong client before a wrong code. */
@@ -122,16 +160,20 @@ final class OidcClient {
 
     /** Where the browser logs in. */
     URI start(LoginAttempt attempt) {
-        Scope scope = Scope.parse(provider.claims().scopes());
+        return start(attempt, provider.claims().scopes(), provider.claims().parameters());
+    }
+
+    private URI start(LoginAttempt attempt, List<String> scopes, Map<String, String> parameters) {
+        Scope scope = Scope.parse(scopes);
         scope.add("openid");
-        return new AuthenticationRequest.Builder(
+        AuthenticationRequest.Builder request = new AuthenticationRequest.Builder(
                         ResponseType.CODE, scope, new ClientID(provider.clientId()), URI.create(attempt.redirect()))
                 .endpointURI(metadata.getAuthorizationEndpointURI())
                 .state(new State(attempt.state()))
                 .nonce(new Nonce(attempt.nonce(provider)))
-                .codeChallenge(new CodeVerifier(attempt.verifier(provider)), CodeChallengeMethod.S256)
-                .build()
-                .toURI();
+                .codeChallenge(new CodeVerifier(attempt.verifier(provider)), CodeChallengeMethod.S256);
+        parameters.forEach(request::customParameter);
+        return request.build().toURI();
     }
 
     /**
@@ -145,12 +187,36 @@ final class OidcClient {
     Granted redeem(LoginAttempt attempt, String code) {
         TokenResponse response = request(grant(attempt, code));
         if (!(response instanceof OIDCTokenResponse success)) {
-            throw refused("the provider refuses the code of this login (" + describe(response) + ")");
+            throw refused("the provider refuses the code of this login (" + describe(response) + ")"
+                    + explanation(
+                            response.toErrorResponse().getErrorObject(),
+                            List.of(code, attempt.verifier(provider), provider.clientSecret())));
         }
         if (success.getOIDCTokens().getIDToken() == null) {
             throw refused("the provider has sent no ID token");
         }
         return granted(success.getOIDCTokens(), "", new Nonce(attempt.nonce(provider)));
+    }
+
+    /** The provider's own words, unless they repeat a secret of the request. */
+    private String explanation(ErrorObject error, List<String> secrets) {
+        String words = Objects.requireNonNullElse(error.getDescription(), "");
+        boolean repeats = secrets.stream()
+                        .filter(secret -> !secret.isEmpty())
+                        .anyMatch(secret -> words.contains(secret)
+                                || words.contains(URLEncoder.encode(secret, StandardCharsets.UTF_8)))
+                || words.contains("Basic ");
+        boolean offline = "not_allowed".equals(error.getCode())
+                && provider.claims().scopes().contains(OFFLINE);
+        return (words.isEmpty() || repeats ? "" : ": " + words)
+                + (!offline
+                        ? ""
+                        : ". An admin can give you the provider's role " + OFFLINE + ", or run 'slipway auth sso set"
+                                + provider.claims().scopes().stream()
+                                        .filter(scope -> !scope.equals(OFFLINE))
+                                        .map(scope -> " --scope " + scope)
+                                        .collect(Collectors.joining())
+                                + "'");
     }
 
     /** Empty if the provider has ended the login. */
@@ -220,7 +286,7 @@ final class OidcClient {
         Map<String, Object> claims =
                 new HashMap<>(tokens.getIDToken() == null ? Map.of() : validated(tokens.getIDToken(), nonce));
         Provider.ClaimNames names = provider.claims();
-        boolean complete = Stream.of(names.name(), names.groups())
+        boolean complete = Stream.concat(Stream.of(names.name()), Person.groupClaims(names))
                 .allMatch(name ->
                         claims.containsKey(name) || !Person.values(claims, name).isEmpty());
         if (claims.isEmpty() || (!complete && metadata.getUserInfoEndpointURI() != null)) {

@@ -5,13 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A user, as the provider's claims describe it. */
-record Person(String subject, String name, List<String> groups) {
+/**
+ * A user, as the provider's claims describe it.
+ *
+ * @param groupsElsewhere whether a reference stands in the place of the groups, as with more than 200 at Entra ID
+ */
+record Person(String subject, String name, List<String> groups, boolean groupsElsewhere) {
     private static final int GROUPS_MAX_CHARS = 64 * 1024;
 
     static Person of(Map<String, Object> claims, Provider.ClaimNames names) {
         String subject = String.valueOf(claims.get("sub"));
-        List<String> groups = values(claims, names.groups());
+        List<String> groups = groupClaims(names)
+                .flatMap(claim -> values(claims, claim).stream())
+                .toList();
         if (groups.stream().mapToInt(String::length).sum() > GROUPS_MAX_CHARS) {
             throw ProviderConnection.failure("the provider names " + groups.size() + " groups, with more than "
                     + GROUPS_MAX_CHARS + " characters; let it send only those for this cluster");
@@ -20,7 +26,13 @@ record Person(String subject, String name, List<String> groups) {
                 .flatMap(claim -> values(claims, claim).stream())
                 .findFirst()
                 .orElse(subject);
-        return new Person(subject, name, groups);
+        boolean elsewhere = claims.get("_claim_names") instanceof Map<?, ?> references
+                && groupClaims(names).anyMatch(references::containsKey);
+        return new Person(subject, name, groups, elsewhere);
+    }
+
+    static Stream<String> groupClaims(Provider.ClaimNames names) {
+        return Stream.of(names.groups().split(",")).map(String::strip);
     }
 
     /** The texts of a claim. An address that its owner has not verified says nothing. */

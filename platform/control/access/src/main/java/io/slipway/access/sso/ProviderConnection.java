@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -60,6 +61,15 @@ final class ProviderConnection {
             throw failure("the provider answers " + address + " with status " + response.getStatusCode());
         }
         return response.getBody();
+    }
+
+    /** Where a browser would be sent on to; empty also if only browsers can reach the address. */
+    Optional<String> location(URI address) {
+        try {
+            return web.location(HttpRequest.newBuilder(address).build());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     HTTPResponse send(HTTPRequest request) {

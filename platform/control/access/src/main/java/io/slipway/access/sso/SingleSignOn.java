@@ -105,7 +105,9 @@ public final class SingleSignOn {
                 && provider()
                         .filter(old -> !old.equals(wanted) && connection(old).equals(connection(wanted)))
                         .isPresent();
-        return (known ? CompletableFuture.completedFuture(wanted) : ask(() -> tested(wanted)))
+        return (known
+                        ? CompletableFuture.completedFuture(wanted)
+                        : ask(() -> wanted.withScopes(tested(wanted).allowedScopes(madeUp(wanted)))))
                 .thenCompose(directory::setProvider)
                 .thenApply(provider -> {
                     problem = "";
@@ -118,13 +120,22 @@ public final class SingleSignOn {
     }
 
     private static List<String> connection(Provider provider) {
-        return List.of(provider.issuer(), provider.clientId(), provider.clientSecret(), provider.authority());
+        return List.of(
+                provider.issuer(),
+                provider.clientId(),
+                provider.clientSecret(),
+                provider.authority(),
+                String.join(" ", provider.claims().scopes()));
     }
 
-    private Provider tested(Provider wanted) {
+    private LoginAttempt madeUp(Provider provider) {
+        return new LoginAttempt(random(), provider.addresses().get(0));
+    }
+
+    private OidcClient tested(Provider wanted) {
         OidcClient client = new OidcClient(wanted, clock);
-        client.check(new LoginAttempt(random(), wanted.addresses().get(0)));
-        return wanted.claims().scopes().isEmpty() ? wanted.withScopes(client.usualScopes()) : wanted;
+        client.check(madeUp(wanted));
+        return client;
     }
 
     /** Turns single sign-on off, and removes its users. */
@@ -174,14 +185,33 @@ public final class SingleSignOn {
         });
     }
 
-    private static AuthError withoutRole(Provider provider, Person person) {
+    private AuthError withoutRole(Provider provider, Person person) {
         return new AuthError(
                 403,
                 AuthError.Code.ERR_FORBIDDEN,
                 person.name() + " has no role in this cluster. The provider's claim '"
-                        + provider.claims().groups() + "' names "
-                        + (person.groups().isEmpty() ? "no groups" : String.join(", ", person.groups()))
-                        + ". An admin can add a group to a team, or run 'slipway auth sso set --role GROUP=ROLE'");
+                        + provider.claims().groups() + "' " + whyNoRole(person));
+    }
+
+    private String whyNoRole(Person person) {
+        if (person.groupsElsewhere()) {
+            return "is only a reference, as Entra ID sends it for a user with more than 200 groups."
+                    + " An admin can let it send only the groups that are assigned to the application,"
+                    + " or use its app roles with 'slipway auth sso set --groups-claim roles'";
+        }
+        if (person.groups().isEmpty()) {
+            return "names no groups. An admin can let the provider send them, or name another claim"
+                    + " with 'slipway auth sso set --groups-claim CLAIM'. Google has only email and hd";
+        }
+        String fullPath = person.groups().stream()
+                .filter(group -> group.startsWith("/")
+                        && !sessions.grantsOfGroups(List.of(group.substring(group.lastIndexOf('/') + 1)))
+                                .isEmpty())
+                .findFirst()
+                .map(group -> ". The provider sends full paths, so GROUP must be " + group)
+                .orElse("");
+        return "names " + String.join(", ", person.groups())
+                + ". An admin can add a group to a team, or run 'slipway auth sso set --role GROUP=ROLE'" + fullPath;
     }
 
     private void checkDueUsers() {
@@ -200,7 +230,7 @@ public final class SingleSignOn {
     private void testProvider() {
         provider()
                 .ifPresent(provider -> watch.testIfDue(() -> {
-                    Provider unused = tested(provider);
+                    OidcClient unused = tested(provider);
                 }));
     }
 

@@ -1,8 +1,13 @@
 package io.slipway.access.users;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.permissions.Grant;
+import io.slipway.runtime.format.Since;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The OpenID Connect provider of the cluster.
@@ -34,11 +39,19 @@ public record Provider(
      * What the provider is asked for.
      *
      * @param name the claim with the user's name
-     * @param groups the claim with the user's groups; dots lead into objects
+     * @param groups the claim with the user's groups; dots lead into objects, and commas separate several
+     * @param parameters more of the request with which a login begins
      */
-    public record ClaimNames(List<String> scopes, String name, String groups) {
+    public record ClaimNames(
+            List<String> scopes,
+            String name,
+            String groups,
+
+            @Since(level = 3, feature = "parameters of single sign-on") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            Map<String, String> parameters) {
         public ClaimNames {
             scopes = List.copyOf(scopes);
+            parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         }
     }
 
@@ -55,7 +68,7 @@ public record Provider(
 
     /** A copy that asks for other scopes. */
     public Provider withScopes(List<String> scopes) {
-        ClaimNames asked = new ClaimNames(scopes, claims.name, claims.groups);
+        ClaimNames asked = new ClaimNames(scopes, claims.name, claims.groups, claims.parameters);
         return new Provider(issuer, clientId, clientSecret, authority, addresses, asked, roles, recheck, validFor, key);
     }
 

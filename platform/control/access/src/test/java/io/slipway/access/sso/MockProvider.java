@@ -1,5 +1,6 @@
 package io.slipway.access.sso;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -11,6 +12,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
@@ -46,6 +48,18 @@ final class MockProvider implements AutoCloseable {
 
     /** The paths that fail, as a regular expression. */
     volatile String failing = "";
+
+    /** Fields that replace those of its metadata. */
+    volatile String metadata = "{}";
+
+    /** A scope that it lists, but that the client may not ask for. */
+    volatile String foreignScope = "none";
+
+    /** Its answer to every code; empty for the right one. */
+    volatile String refusal = "";
+
+    /** Whether only logins with {@code access_type=offline} get a refresh token, which then stays the same. */
+    volatile boolean refreshesLikeGoogle;
 
     final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
     private final Map<String, Query> codes = new ConcurrentHashMap<>();
@@ -94,16 +108,40 @@ final class MockProvider implements AutoCloseable {
             case "/keys" -> HttpResponse.json(200, new JWKSet(published).toString());
             case "/token" -> token(request);
             case "/info" -> HttpResponse.json(200, userInfo);
-            default -> HttpResponse.json(200, """
+            case "/auth" ->
+                new HttpResponse.Full(
+                        302,
+                        Headers.of(
+                                "Location",
+                                "/back?error="
+                                        + (request.query()
+                                                        .first("scope")
+                                                        .orElseThrow()
+                                                        .contains(foreignScope)
+                                                ? "invalid_scope"
+                                                : "login_required")),
+                        new byte[0]);
+            default -> described("""
                     {"issuer":"%1$s","authorization_endpoint":"%1$s/auth","token_endpoint":"%1$s/token",
                      "jwks_uri":"%1$s/keys","userinfo_endpoint":"%1$s/info","subject_types_supported":["public"],
                      "scopes_supported":["openid","groups","phone"]}""".formatted(issuer()));
         };
     }
 
+    private HttpResponse described(String usual) {
+        return HttpResponse.json(
+                200,
+                ((ObjectNode) Json.parse(usual))
+                        .setAll((ObjectNode) Json.parse(metadata))
+                        .toString());
+    }
+
     private HttpResponse token(HttpRequest request) {
         if (!request.headers().all("Authorization").contains(WebClient.basic("slipway:" + secret))) {
             return HttpResponse.json(401, "{\"error\":\"invalid_client\"}");
+        }
+        if (!refusal.isEmpty()) {
+            return HttpResponse.json(400, refusal);
         }
         Query form = Query.parse(request.text());
         Query asked = codes.remove(form.first("code").orElse(""));
@@ -126,14 +164,18 @@ final class MockProvider implements AutoCloseable {
                 .claim("nonce", asked == null ? null : asked.first("nonce").orElseThrow())
                 .claim("preferred_username", name)
                 .claim("groups", groups);
-        String refresh = UUID.randomUUID().toString();
+        String refresh = form.first("refresh_token")
+                .filter(old -> refreshesLikeGoogle)
+                .orElse(UUID.randomUUID().toString());
         refreshTokens.add(refresh);
+        ObjectNode tokens = Json.object();
+        if (!refreshesLikeGoogle || (asked != null && asked.all("access_type").contains("offline"))) {
+            tokens.put("refresh_token", refresh);
+        }
         return HttpResponse.json(
                 200,
-                Json.bytes(Json.object()
-                        .put("token_type", "Bearer")
+                Json.bytes(tokens.put("token_type", "Bearer")
                         .put("access_token", "a")
-                        .put("refresh_token", refresh)
                         .put("id_token", signer.apply(claims.apply(usual).build()))));
     }
 
