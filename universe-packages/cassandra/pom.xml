@@ -44,6 +44,19 @@
             <version>${version.aws}</version>
         </dependency>
         <dependency>
+            <!-- Fetched beside this jar. Only the authenticator is compiled against it. -->
+            <groupId>org.apache.cassandra</groupId>
+            <artifactId>cassandra-all</artifactId>
+            <version>5.0.9</version>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <!-- A part of Cassandra, which is fetched beside this jar. -->
             <groupId>org.apache.cassandra</groupId>
             <artifactId>cassandra-driver-core</artifactId>

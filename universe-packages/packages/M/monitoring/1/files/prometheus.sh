@@ -22,6 +22,26 @@ login=
 [ -z "$token" ] || login="authorization: {type: Bearer, credentials: '$token'}"
 
 cluster=${SLIPWAY_URL%/}
+group=/$SERVICE
+password=
+own_job=
+if [ -n "${LOGIN:-}" ]; then
+  sh -c "$LOGIN"
+  # Only the two programs of this installation get its password.
+  group=${MARATHON_APP_ID%/*}
+  password="basic_auth: {username: slipway, password: '$(printf %s "${PASSWORD_HASH#* }" | sed "s/'/''/g")'}"
+  own_job="- job_name: monitoring-login
+    follow_redirects: false
+    $password
+    http_sd_configs:
+      - url: $cluster/slipway/v1/discovery/tasks?path=$group
+        refresh_interval: $INTERVAL
+        $login
+    relabel_configs:
+      - {action: keep, source_labels: [app], regex: '$group/(prometheus|alertmanager)'}
+      - {target_label: job, replacement: tasks}"
+fi
+
 cat >&8 <<CONFIG
 global:
   scrape_interval: $INTERVAL
@@ -30,9 +50,10 @@ rule_files: ['$PWD/cluster-rules.yml', '$PWD/problem-rules.yml', '$PWD/own-rules
 alerting:
   alertmanagers:
     - http_sd_configs:
-        - url: $cluster/slipway/v1/discovery/tasks?path=/$SERVICE/alertmanager
+        - url: $cluster/slipway/v1/discovery/tasks?path=$group/alertmanager
           refresh_interval: $INTERVAL
           $login
+      $password
 scrape_configs:
   # Through this task's agent, which finds a master that answers.
   - job_name: slipway
@@ -53,6 +74,9 @@ scrape_configs:
       - url: $cluster/slipway/v1/discovery/tasks
         refresh_interval: $INTERVAL
         $login
+    relabel_configs:
+      - {action: drop, source_labels: [__meta_slipway_port_name], regex: monitoring-login}
+  $own_job
 $(printf '%s\n' "${OWN_JOBS:-}" | sed 's/^/  /')
 ${OWN_CONFIG:-}
 CONFIG
@@ -62,4 +86,5 @@ case $HOST in 127.* | localhost) listen=$address ;; *) listen=:$PORT0 ;; esac
 # A fifth of the volume is left for compactions.
 exec "$found" --config.file=/dev/fd/9 --storage.tsdb.path="$PWD/data" \
   --storage.tsdb.retention.time="$RETENTION" --storage.tsdb.retention.size="$((DISK * 4 / 5))MB" \
-  --web.listen-address="$listen" --web.external-url="http://$address/service/$SERVICE/prometheus"
+  --web.listen-address="$listen" --web.external-url="http://$address/service/$SERVICE/prometheus" \
+  ${LOGIN:+--web.config.file=web.yml}

@@ -22,6 +22,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.JobsConfig;
@@ -180,7 +181,8 @@ record EarlierHome(
                 log,
                 new LoopbackTransport(marathon.whileLeading()),
                 new LoopbackTransport(marathon.whileLeading()),
-                new LoopbackTransport(master.handler()));
+                new LoopbackTransport(master.handler()),
+                new Packages.Access(new LoopbackTransport(new Router()), password -> password, team -> false));
     }
 
     /** Starts audit log, problems, alerts and backups, which send and store nothing. Returns the API of the last. */
@@ -232,7 +234,7 @@ record EarlierHome(
                 agent -> CompletableFuture.completedFuture(Optional.empty()),
                 scheduler.proxies(),
                 new LoopbackTransport(services.handler()),
-                PrometheusClient.of(Optional.empty()));
+                PrometheusClient.of(Optional.empty(), path -> Optional.empty()));
         return new AutoscaleApi(new Autoscaler(
                 node, log, scheduler.view(), scheduler.endpoints(), scheduler.api()::isLeading, sources));
     }

@@ -74,7 +74,7 @@ public final class SchemaProgram {
 
         IntStream.of(address.port(), questionsPort)
                 .distinct()
-                .mapToObj(port -> new WebServer.Address(address.host(), port, address.names()))
+                .mapToObj(port -> new WebServer.Address(address.host(), port, address.names(), address.password()))
                 .forEach(each -> program.closeAtEnd(WebServer.start(each, status, this::counters, this::respond)));
         StoreAddress chosen =
                 program.retry(() -> registration.choose(() -> topicWasRead(settings)), StoreException.class, status);

@@ -48,6 +48,9 @@ public record ServiceLabels(
      */
     public static final String PROOF = "SLIPWAY_SERVICE_PROOF";
 
+    /** The label that names the app's secret with the password that its clients need. An extension of Slipway. */
+    public static final String PASSWORD = "SLIPWAY_SERVICE_PASSWORD";
+
     /** The label with the plans of a stateful service. An extension of Slipway. */
     public static final String PLANS = "SLIPWAY_SERVICE_PLANS";
 

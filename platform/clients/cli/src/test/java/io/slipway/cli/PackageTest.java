@@ -186,4 +186,25 @@ class PackageTest {
         assertThat(run.out()).containsPattern("kafka +1 +/log +.update available");
         assertThat(run.err()).contains("updated to 2: slipway package update kafka --app-id /log");
     }
+
+    @Test
+    void installsBelowThePathOfADeveloper() {
+        String bank = "{\"role\":\"developer\",\"path\":\"/bank\"}";
+        door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[" + bank + "]}")
+                .on(
+                        "POST /package/describe",
+                        200,
+                        "{'package':{'config':{'properties':{'service':{'properties':{'name':{'default':'kafka'}}}}}}}"
+                                .replace('\'', '"'))
+                .on("POST /package/install", 200, "{}");
+        CommandRun.of(door, "package", "install", "kafka");
+        CommandRun.of(door, "package", "install", "kafka", "--set", "service.name=own");
+        assertThat(door.bodies("POST /package/install"))
+                .satisfiesExactly(
+                        body -> assertThat(body).contains("\"bank/kafka\""),
+                        body -> assertThat(body).contains("\"own\""));
+        door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[" + bank + "," + bank.replace("bank", "shop") + "]}");
+        assertThat(CommandRun.of(door, "package", "install", "kafka").err())
+                .contains("/bank and /shop", "--set service.name=bank/kafka");
+    }
 }

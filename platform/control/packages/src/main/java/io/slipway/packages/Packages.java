@@ -8,6 +8,8 @@ import io.slipway.packages.bundle.BundleStore;
 import io.slipway.packages.bundle.CopyLoop;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.packages.install.CleanRemoval;
+import io.slipway.packages.install.Connections;
+import io.slipway.packages.install.Logins;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
@@ -25,6 +27,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The package manager. It stores the list of repositories in the log, and what is installed in the labels of the
@@ -79,7 +83,8 @@ public final class Packages implements AutoCloseable {
             ReplicatedLog log,
             HttpTransport marathon,
             HttpTransport asPackageManager,
-            HttpTransport mesos) {
+            HttpTransport mesos,
+            Access access) {
         EventLoop loop = context.loop();
         ThreadPoolExecutor worker = newWorker("packages", WORKERS);
         ThreadPoolExecutor readers = newWorker("repositories", READERS);
@@ -101,6 +106,8 @@ public final class Packages implements AutoCloseable {
         CosmosHandler handler = new CosmosHandler(
                 repositories,
                 services,
+                new Connections(
+                        marathon, new Logins(access.secrets, access.bcrypt, context.ids(), worker), access.isTeam),
                 new Removal(services, clean, mesos, config.scheduler()),
                 new Managers(services, marathon, config.remoteTimeout()),
                 new CosmosHandler.Reading(worker, readers, config.remoteTimeout(), config.corePlugin(), loop.clock()),
@@ -109,6 +116,15 @@ public final class Packages implements AutoCloseable {
         CopyLoop copying = new CopyLoop(loop, copies, leading::get);
         return new Packages(config.universe(), List.of(worker, readers, files), handler, copying);
     }
+
+    /**
+     * What the package manager needs of the cluster's access control.
+     *
+     * @param secrets the API of the secret store, called on behalf of users
+     * @param bcrypt hashes a password
+     * @param isTeam whether a top-level name is that of a team
+     */
+    public record Access(HttpTransport secrets, UnaryOperator<String> bcrypt, Predicate<String> isTeam) {}
 
     private static void onLeadershipChange(CleanRemoval clean, boolean leads) {
         if (leads) {

@@ -2,6 +2,7 @@ package io.slipway.probes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.endpoints.Prometheus;
+import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -10,6 +11,7 @@ import io.slipway.http.NetworkTransport;
 import io.slipway.http.ResponseReader;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.runtime.web.ServiceLogin;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -19,6 +21,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +39,8 @@ public final class PrometheusClient implements Prometheus {
 
     private static final String ONE_SERIES = "combine them into one, such as with sum(...) or max(...)";
 
+    private static final Pattern PACKAGE_PATH = Pattern.compile("^/service/(.+)/prometheus/?$");
+
     private final HttpTransport server;
     private final Duration limit;
 
@@ -43,11 +49,28 @@ public final class PrometheusClient implements Prometheus {
         this.limit = limit;
     }
 
-    /** @param url the setting {@code prometheus-url} */
-    public static Prometheus of(Optional<String> url) {
-        return url.<Prometheus>map(base ->
-                        new PrometheusClient(new NetworkTransport(URI.create(base), CONNECT_LIMIT, LIMIT), LIMIT))
-                .orElse(Prometheus.NONE);
+    /**
+     * @param url the setting {@code prometheus-url}
+     * @param secrets has the password, if that is the address of the package monitoring with a login
+     */
+    public static Prometheus of(Optional<String> url, Function<String, Optional<String>> secrets) {
+        if (url.isEmpty()) {
+            return Prometheus.NONE;
+        }
+        URI base = URI.create(url.get());
+        HttpTransport server = new NetworkTransport(base, CONNECT_LIMIT, LIMIT);
+        Optional<String> secret = PACKAGE_PATH
+                .matcher(base.getPath())
+                .results()
+                .map(found -> found.group(1) + "/password")
+                .findFirst();
+        return query -> new PrometheusClient(
+                        secret.flatMap(secrets)
+                                .<HttpTransport>map(
+                                        password -> new AuthorizedTransport(server, ServiceLogin.header(password)))
+                                .orElse(server),
+                        LIMIT)
+                .value(query);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.slipway.problems;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.runtime.health.Problem;
 import io.slipway.scheduler.instance.Instance;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * Finds failing apps and pods. Each has one problem, whose cause follows it from crashing to waiting to starting.
  *
  * @param changing those that a deployment changes
+ * @param exists whether there is an app or pod with this id, which begins with a slash
  * @param backingOff whether the next launch of one is delayed after a failure
  * @param waitReason why instances of one are not launched
  * @param open whether a problem is listed already
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
  */
 record AppProblems(
         Set<PathId> changing,
+        Predicate<String> exists,
         Predicate<PathId> backingOff,
         Function<PathId, String> waitReason,
         Predicate<Problem> open,
@@ -51,6 +54,8 @@ record AppProblems(
     static AppProblems of(SchedulerSnapshot snapshot, Predicate<Problem> open, Instant leadingSince, Instant now) {
         return new AppProblems(
                 snapshot.deploymentsByApp().keySet(),
+                id -> id.matches("(/[a-z0-9]([a-z0-9.-]*[a-z0-9])?)+")
+                        && snapshot.root().runSpec(PathId.absolute(id)).isPresent(),
                 id -> snapshot.delays().getOrDefault(id, Instant.MIN).isAfter(now),
                 id -> snapshot.queued(id)
                         .flatMap(item -> item.reasonsInWords().stream().findFirst())
@@ -100,7 +105,7 @@ record AppProblems(
         boolean down = app.count(InstanceState.READY) == 0;
         boolean firstStart = down && changing.contains(app.spec().id()) && !around.updating();
         String outage = firstStart ? "" : around.outage();
-        Optional<Finding> crashing = crashing(app);
+        Optional<Finding> crashing = lacksDependency(app).or(() -> crashing(app));
         if (crashing.isPresent()) {
             return crashing.map(found -> withOutage(found, outage));
         }
@@ -143,6 +148,28 @@ record AppProblems(
     private static Finding warning(Finding found, String remark) {
         Problem problem = found.problem();
         return found.with(problem.withCause(problem.cause() + "; " + remark).criticalIf(false));
+    }
+
+    /** Its tasks wait for the other app, and end when they give up. Only their logs would say why. */
+    private Optional<Finding> lacksDependency(AppState app) {
+        if (!app.lacksInstances()) {
+            return Optional.empty();
+        }
+        return Stream.of(Labels.named("SLIPWAY_NEEDS_APPS")
+                        .in(app.spec().labels())
+                        .split(","))
+                .map(String::strip)
+                .filter(id -> !id.isEmpty())
+                .map(id -> id.startsWith("/") ? id : "/" + id)
+                .filter(exists.negate())
+                .findFirst()
+                .map(id -> after(
+                        UNHEALTHY,
+                        problem(
+                                app,
+                                "it waits for " + id
+                                        + ", which does not exist; install that, or name another app in its options",
+                                "show")));
     }
 
     private Optional<Finding> crashing(AppState app) {

@@ -49,6 +49,7 @@ class AppProblemsTest {
     private Instant now = START;
     private Instant leadingSince = START;
     private int wanted = 1;
+    private Map<String, String> labels = Map.of();
     private final AppWatch watch = new AppWatch(new PlannedWork());
     private Set<PathId> updating = Set.of();
     private List<Proxies.About> balancers = List.of();
@@ -111,7 +112,11 @@ class AppProblemsTest {
     }
 
     private void pass(int seconds, Instance... instances) {
-        RunSpec spec = AppDefinition.of(ID).cmd("true").build().withVersion(configured, VersionInfo.at(configured));
+        RunSpec spec = AppDefinition.of(ID)
+                .cmd("true")
+                .labels(labels)
+                .build()
+                .withVersion(configured, VersionInfo.at(configured));
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
             Inspection.Nodes nodes = new Inspection.Nodes(
@@ -126,7 +131,14 @@ class AppProblemsTest {
                             List.of(),
                             balancers,
                             nodes),
-                    new AppProblems(changing, id -> true, id -> "no room", tracker::isOpen, leadingSince, now),
+                    new AppProblems(
+                            changing,
+                            "/shop/kafka"::equals,
+                            id -> true,
+                            id -> "no room",
+                            tracker::isOpen,
+                            leadingSince,
+                            now),
                     Duration.between(START, now).toNanos());
             ProblemTracker.Changes changes = tracker.update(
                     found, source -> false, now, Duration.between(START, now).toNanos());
@@ -334,5 +346,20 @@ class AppProblemsTest {
         pass(2, instance(Condition.RUNNING), instance(Condition.SCHEDULED));
         assertThat(listed().isCritical()).isFalse();
         assertThat(found.get(0).nodes()).containsExactly("broken");
+    }
+
+    @Test
+    void namesTheMissingAppThatAFirstDeploymentWaitsFor() {
+        changing = Set.of(ID);
+        labels = Map.of("SLIPWAY_NEEDS_APPS", "shop/kafka");
+        pass(15, instance(Condition.STAGING));
+        assertThat(started).isEmpty();
+        labels = Map.of("SLIPWAY_NEEDS_APPS", "shop/kafka, /shop/cassandra");
+        pass(15, instance(Condition.STAGING));
+        assertThat(started)
+                .singleElement()
+                .extracting(Problem::cause)
+                .asString()
+                .contains("waits for /shop/cassandra, which does not exist");
     }
 }

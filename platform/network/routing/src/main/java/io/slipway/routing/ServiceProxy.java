@@ -13,6 +13,7 @@ import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.web.ServiceLogin;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -129,9 +130,18 @@ public final class ServiceProxy implements HttpHandler {
                 allowed.added(),
                 service.balancer().choose(route.backends(), route.labels().sticky() ? client(request) : null),
                 route.labels().stripped() ? route.segments() : 0,
-                vouched(route, headers.toService(request, allowed.fields(), secure)),
+                vouched(route, loggedIn(route, headers.toService(request, allowed.fields(), secure))),
                 (name, value) ->
                         access.setsSessionCookie(name, value) ? Optional.empty() : headers.toClient(name, value));
+    }
+
+    private Headers loggedIn(ServiceRoute route, Headers fields) {
+        return route.password().isEmpty()
+                ? fields
+                : access.secret(route.password())
+                        .map(secret -> fields.without("Authorization"::equalsIgnoreCase)
+                                .with("Authorization", ServiceLogin.header(secret)))
+                        .orElse(fields);
     }
 
     private Headers vouched(ServiceRoute route, Headers fields) {

@@ -20,8 +20,9 @@ import java.util.Optional;
  * @param app the app that serves it
  * @param backends the tasks that can respond; none while no task of the app runs
  * @param proof the path of the secret with which the front door vouches for requests; empty for none
+ * @param password the path of the secret with which the front door logs in at the service; empty for none
  */
-record ServiceRoute(ServiceLabels labels, PathId app, List<Backend> backends, String proof) {
+record ServiceRoute(ServiceLabels labels, PathId app, List<Backend> backends, String proof, String password) {
     ServiceRoute {
         backends = List.copyOf(backends);
     }
@@ -46,7 +47,12 @@ record ServiceRoute(ServiceLabels labels, PathId app, List<Backend> backends, St
             ServiceLabels.of(version.app().labels())
                     .filter(labels -> labels.name().equals(name))
                     .ifPresent(labels -> routes.merge(
-                            List.of(labels.stripped(), labels.ownLogin(), labels.sticky(), proof(version.app())),
+                            List.of(
+                                    labels.stripped(),
+                                    labels.ownLogin(),
+                                    labels.sticky(),
+                                    secret(version.app(), ServiceLabels.PROOF),
+                                    secret(version.app(), ServiceLabels.PASSWORD)),
                             of(labels, version),
                             ServiceRoute::plus));
         }
@@ -54,7 +60,7 @@ record ServiceRoute(ServiceLabels labels, PathId app, List<Backend> backends, St
     }
 
     private ServiceRoute plus(ServiceRoute other) {
-        return new ServiceRoute(labels, app, backendsOf(List.of(this, other)), proof);
+        return new ServiceRoute(labels, app, backendsOf(List.of(this, other)), proof, password);
     }
 
     static List<Backend> backendsOf(List<ServiceRoute> routes) {
@@ -80,11 +86,12 @@ record ServiceRoute(ServiceLabels labels, PathId app, List<Backend> backends, St
                                         endpoint.weight(),
                                         responseTime)))
                         .toList(),
-                labels.ownLogin() ? "" : proof(app.app()));
+                labels.ownLogin() ? "" : secret(app.app(), ServiceLabels.PROOF),
+                labels.ownLogin() ? "" : secret(app.app(), ServiceLabels.PASSWORD));
     }
 
-    private static String proof(RunSpec app) {
-        return Optional.ofNullable(app.labels().get(ServiceLabels.PROOF))
+    private static String secret(RunSpec app, String label) {
+        return Optional.ofNullable(app.labels().get(label))
                 .map(app.secrets()::get)
                 .orElse("");
     }

@@ -34,6 +34,7 @@ class ProxyHeadersTest {
                                         Duration.ofSeconds(10)),
                                 new ServiceRoute.Backend(
                                         "t", SERVER, Endpoint.State.READY, 100, Duration.ofSeconds(10))),
+                        "",
                         ""),
                 "slipway:7070");
     }

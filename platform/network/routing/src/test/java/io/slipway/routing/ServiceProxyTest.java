@@ -14,6 +14,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.web.ServiceLogin;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -204,5 +205,19 @@ class ServiceProxyTest {
                     .status());
         }
         assertThat(answers).containsExactly(204, 403, 403, 403, 403);
+    }
+
+    @Test
+    void logsInAtTheServiceOnlyForUsersThatItHasChecked() {
+        decision = new ServiceAccess.Decision.Allowed(Headers.of("authorization", "of the client"));
+        List<String> sent = new ArrayList<>();
+        for (AppDefinition app : List.of(
+                app(ServiceLabels.PASSWORD, "own"),
+                app(ServiceLabels.PASSWORD, "team/key"),
+                app(ServiceLabels.PASSWORD, "own", ServiceLabels.LOGIN, "own"))) {
+            feed.put(app.with().secrets(Map.of("own", "team/key")).build(), ready("h"));
+            sent.addAll(relay("/service/web/").request().all("Authorization"));
+        }
+        assertThat(sent).containsExactly(ServiceLogin.header("value of team/key"), "of the client", "of the client");
     }
 }

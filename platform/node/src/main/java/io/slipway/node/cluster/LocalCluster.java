@@ -32,7 +32,6 @@ import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.settings.UpSettings;
 import io.slipway.node.settings.VipSettings;
 import io.slipway.placement.Strategy;
-import io.slipway.probes.PrometheusClient;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.runtime.time.Clock;
@@ -133,7 +132,7 @@ public final class LocalCluster implements Node {
                         Strategy.SPREAD,
                         AuthConfig.of(settings.auth(), Distribution.VERSION, settings.host(), Optional.empty()),
                         OverloadLimits.DEFAULT,
-                        PrometheusClient.of(settings.prometheusUrl()),
+                        settings.prometheusUrl(),
                         MasterKeys.HISTORY_MEGABYTES,
                         Optional.of(DnsSettings.ofUp(settings.host())),
                         VipSettings.UP,

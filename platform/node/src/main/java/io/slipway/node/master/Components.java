@@ -3,6 +3,7 @@ package io.slipway.node.master;
 import io.slipway.access.enforcement.PageOrigin;
 import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.http.AuthApi;
+import io.slipway.access.passwords.Passwords;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teamsetup.TeamParts;
 import io.slipway.access.teamsetup.TeamsApi;
@@ -70,6 +71,7 @@ import io.slipway.packages.http.CosmosHandler;
 import io.slipway.probes.AgentImages;
 import io.slipway.probes.AgentPorts;
 import io.slipway.probes.AgentTags;
+import io.slipway.probes.PrometheusClient;
 import io.slipway.probes.TaskCommands;
 import io.slipway.problems.ProblemSources;
 import io.slipway.problems.ProblemsApi;
@@ -195,7 +197,11 @@ public final class Components {
 
     private static Started scheduler(Wiring.Context context) {
         Scheduler scheduler = context.shared().scheduler();
-        scheduler.checkWith(new Probes(context.base().config().prometheus(), new TaskCommands(context.agents())));
+        scheduler.checkWith(new Probes(
+                PrometheusClient.of(
+                        context.base().config().prometheusUrl(),
+                        context.shared().secrets()::find),
+                new TaskCommands(context.agents())));
         scheduler.runJobsWith(new ReleaseRuns(context.shared().jobs()));
         var secrets = context.shared().secrets();
         scheduler.findSecretsWith(path -> secrets.find(path).isPresent());
@@ -252,7 +258,11 @@ public final class Components {
                 base.log(),
                 shared.onBehalf(shared.marathon(), ""),
                 new LoopbackTransport(shared.marathon().whileLeading()),
-                shared.onBehalf(shared.master().handler(), "/mesos"));
+                shared.onBehalf(shared.master().handler(), "/mesos"),
+                new Packages.Access(
+                        shared.onBehalf(shared.secrets().api(new SecretUsers(shared.scheduler(), shared.jobs())), ""),
+                        new Passwords()::hash,
+                        name -> shared.teams().view().teams().get(name) != null));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);
@@ -309,7 +319,8 @@ public final class Components {
                         id -> context.agents().find(id).toCompletableFuture(),
                         scheduler.proxies(),
                         new LoopbackTransport(shared.plans().handler()),
-                        base.config().prometheus()));
+                        PrometheusClient.of(
+                                base.config().prometheusUrl(), context.shared().secrets()::find)));
         return Started.serving(new AutoscaleApi(autoscaler)).withHealth(autoscaler::health);
     }
 

@@ -5,7 +5,6 @@ import io.slipway.access.AuthConfig;
 import io.slipway.admission.Admission;
 import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsConfig;
-import io.slipway.endpoints.Prometheus;
 import io.slipway.events.EventFile;
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.frontdoor.FrontDoor;
@@ -79,7 +78,7 @@ public final class ControlPlane {
      * @param tls empty without TLS
      * @param placement how the scheduler chooses between agents
      * @param limits when requests and changes are refused
-     * @param prometheus answers the queries of users
+     * @param prometheusUrl answers the queries of users
      * @param dns empty if DNS is switched off
      */
     public record Config(
@@ -92,7 +91,7 @@ public final class ControlPlane {
             Strategy placement,
             AuthConfig auth,
             OverloadLimits limits,
-            Prometheus prometheus,
+            Optional<String> prometheusUrl,
             int historyMegabytes,
             Optional<DnsConfig> dns,
             VipSettings vips,

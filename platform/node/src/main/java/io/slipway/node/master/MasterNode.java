@@ -22,7 +22,6 @@ import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.ListenSettings;
 import io.slipway.node.settings.MasterSettings;
 import io.slipway.node.settings.VipSettings;
-import io.slipway.probes.PrometheusClient;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.runtime.time.Clock;
 import io.slipway.settings.MasterKeys;
@@ -97,7 +96,7 @@ public final class MasterNode implements Node {
                         settings.placement(),
                         settings.auth(),
                         settings.limits(),
-                        PrometheusClient.of(settings.prometheusUrl()),
+                        settings.prometheusUrl(),
                         settings.values().get(MasterKeys.HISTORY),
                         DnsSettings.of(settings.values(), listen),
                         VipSettings.ofMaster(settings.values(), listen),

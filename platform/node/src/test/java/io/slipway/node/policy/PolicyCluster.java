@@ -28,7 +28,6 @@ import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.settings.VipSettings;
 import io.slipway.placement.Strategy;
-import io.slipway.probes.PrometheusClient;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
@@ -86,7 +85,7 @@ final class PolicyCluster implements Node {
                 AuthConfig.of(logins, Distribution.VERSION, HOST, Optional.empty())
                         .withPasswordCost(4),
                 OverloadLimits.DEFAULT,
-                PrometheusClient.of(Optional.empty()),
+                Optional.empty(),
                 MasterKeys.HISTORY_MEGABYTES,
                 Optional.empty(),
                 VipSettings.UP,

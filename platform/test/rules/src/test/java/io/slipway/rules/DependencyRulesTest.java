@@ -385,6 +385,7 @@ class DependencyRulesTest {
                 "io.slipway.pipeline.timeseries..");
         onlyIn("org.apache.spark..", "io.slipway.universe.sparkmanager..", "io.slipway.pipeline.batch..");
         onlyIn("com.datastax..", "io.slipway.universe.cassandra.shell..", "io.slipway.pipeline.timeseries..");
+        onlyIn("org.apache.cassandra..", "io.slipway.universe.cassandra.login..");
         onlyIn("org.flywaydb..", "io.slipway.pipeline.timeseries..");
         onlyIn("io.micrometer..", "io.slipway.runtime.metrics..");
     }

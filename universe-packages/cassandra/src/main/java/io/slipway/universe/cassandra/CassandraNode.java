@@ -8,6 +8,7 @@ import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
 import io.slipway.universe.cassandra.beans.Tables;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.login.ClientPassword;
 import io.slipway.universe.cassandra.shell.CqlShell;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Discovery;
@@ -69,7 +70,8 @@ public final class CassandraNode {
                     new NodeOperations(cassandra.storage(), peers, probe, data).all(node, environment);
             OperationServer.serve(server, environment, node.appId(), node.index(), operations);
             InetSocketAddress cql = new InetSocketAddress(address, node.cqlPort());
-            ConsoleServer.start((arguments, in, out, err) -> CqlShell.run(cql, arguments, in, out, err));
+            ConsoleServer.start((arguments, in, out, err) ->
+                    CqlShell.run(cql, ClientPassword.of(environment), arguments, in, out, err));
             GracefulShutdown.onSigterm(
                     environment, node.appId(), node.index(), new NodeDecommission(cassandra, peers, data));
             Housekeeping housekeeping = new Housekeeping(

@@ -1,6 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.universe.cassandra.login.ClientPassword;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
 import io.slipway.universe.discovery.shutdown.NodeScript;
@@ -54,7 +55,8 @@ public final class CassandraPrepare {
             boolean single = node.isSingle() && start.seeds().equals(List.of(address + ":" + node.storagePort()));
             Files.writeString(
                     conf.resolve("cassandra.yaml"),
-                    CassandraYaml.render(node, address, start, data.toString(), autoRepair));
+                    CassandraYaml.render(node, address, start, data.toString(), autoRepair)
+                            + ClientPassword.setting(environment));
             Files.writeString(conf.resolve("cassandra-rackdc.properties"), CassandraYaml.rackProperties(node, rack));
             Files.writeString(
                     conf.resolve("jvm.options"),

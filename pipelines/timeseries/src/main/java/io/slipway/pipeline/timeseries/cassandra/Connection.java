@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.connection.FrameTooLongException;
@@ -36,9 +37,12 @@ final class Connection {
                     "cannot connect to Cassandra at " + address.nodes() + ": cannot resolve any of these names",
                     new java.net.UnknownHostException(address.nodes()));
         }
+        CqlSessionBuilder session = CqlSession.builder();
+        if (!address.password().isEmpty()) {
+            session.withAuthCredentials(address.user(), address.password());
+        }
         try {
-            return CqlSession.builder()
-                    .addContactPoints(nodes)
+            return session.addContactPoints(nodes)
                     .withLocalDatacenter(address.datacenter())
                     .withConfigLoader(options())
                     .build();

@@ -49,7 +49,7 @@ public record Placement(String name, StoreAddress given, boolean ownKeyspace, bo
     }
 
     StoreAddress own() {
-        return new StoreAddress(given.contactPoints(), given.datacenter(), keyspaceOf(name));
+        return new StoreAddress(given.contactPoints(), given.datacenter(), keyspaceOf(name), given.password());
     }
 
     Optional<StoreAddress> recorded(Keyspace cassandra) {

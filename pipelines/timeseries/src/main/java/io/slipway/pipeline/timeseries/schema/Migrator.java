@@ -68,7 +68,7 @@ public final class Migrator {
 
     private Outcome flyway() {
         Flyway flyway = Flyway.configure(Migrator.class.getClassLoader())
-                .dataSource(url(), "", "")
+                .dataSource(url(), address.user(), address.password())
                 .locations(MIGRATIONS)
                 .validateMigrationNaming(true)
                 .failOnMissingLocations(true)

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.web.ServiceLogin;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -44,22 +46,36 @@ public final class WebServer implements AutoCloseable {
      * The address to listen on.
      *
      * @param names further allowed names in a request's {@code Host}
+     * @param password what clients must send; empty for a server without a login
      */
-    public record Address(String host, int port, List<String> names) {
-        /** Reads {@code PORT0}, {@code LISTEN} and {@code ALLOWED_HOSTS}. */
+    public record Address(String host, int port, List<String> names, String password) {
+        /** An address without a login. */
+        public Address(String host, int port, List<String> names) {
+            this(host, port, names, "");
+        }
+
+        /** Leaves out the password. */
+        @Override
+        public String toString() {
+            return host + ":" + port;
+        }
+
+        /** Reads {@code PORT0}, {@code LISTEN}, {@code ALLOWED_HOSTS} and {@code HTTP_PASSWORD}. */
         public static Address from(Settings settings, int defaultPort) {
             String assigned = settings.text("HOST", "127.0.0.1");
             String listen = settings.text("LISTEN", assigned);
             var names = new ArrayList<>(settings.list("ALLOWED_HOSTS"));
             names.add(assigned);
             names.add(listen);
-            return new Address(listen, settings.number("PORT0", defaultPort, 0, 65535), names);
+            return new Address(
+                    listen, settings.number("PORT0", defaultPort, 0, 65535), names, settings.password("HTTP_PASSWORD"));
         }
     }
 
     private final HttpServer server;
     private final ExecutorService threads;
     private final RequestGuard guard;
+    private final String password;
     private final ProgramStatus status;
     private final Supplier<? extends Map<String, ?>> counters;
     private final Endpoint endpoint;
@@ -68,12 +84,13 @@ public final class WebServer implements AutoCloseable {
 
     private WebServer(
             HttpServer server,
-            RequestGuard guard,
+            Address address,
             ProgramStatus status,
             Supplier<? extends Map<String, ?>> counters,
             Endpoint endpoint) {
         this.server = server;
-        this.guard = guard;
+        this.guard = new RequestGuard(address.names());
+        this.password = address.password();
         this.status = status;
         this.counters = counters;
         this.endpoint = endpoint;
@@ -104,7 +121,7 @@ public final class WebServer implements AutoCloseable {
             throw new UncheckedIOException(
                     "cannot listen on " + address.host() + ":" + address.port() + ": " + e.getMessage(), e);
         }
-        var web = new WebServer(http, new RequestGuard(address.names()), status, counters, endpoint);
+        var web = new WebServer(http, address, status, counters, endpoint);
         http.setExecutor(web.threads);
         http.createContext("/", web::handle);
         http.start();
@@ -134,6 +151,13 @@ public final class WebServer implements AutoCloseable {
             finish(exchange, Response.error(403, refusal));
         } else if (path.equals("/health")) {
             finish(exchange, health());
+        } else if (!isLoggedIn(path, headers)) {
+            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"timeseries\"");
+            finish(
+                    exchange,
+                    Response.error(
+                            401, "log in as " + ServiceLogin.USER + " with the password in this pipeline's secret"));
         } else if (lane.enter()) {
             try {
                 finish(exchange, respond(exchange, path));
@@ -146,6 +170,13 @@ public final class WebServer implements AutoCloseable {
             exchange.getResponseHeaders().set("Retry-After", "1");
             finish(exchange, Response.error(503, "too many requests are waiting; send this one again later"));
         }
+    }
+
+    /** The leader asks for warnings without a login. */
+    private boolean isLoggedIn(String path, Headers headers) {
+        return password.isEmpty()
+                || path.equals("/questions/show-warnings")
+                || ServiceLogin.accepts(password, Objects.requireNonNullElse(headers.getFirst("Authorization"), ""));
     }
 
     private static void finish(HttpExchange exchange, Response response) throws IOException {

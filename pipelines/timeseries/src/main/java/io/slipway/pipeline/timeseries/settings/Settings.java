@@ -50,6 +50,13 @@ public final class Settings {
         return given == null ? fallback : given;
     }
 
+    /** An optional password. A blank one is a problem, because it would switch a login off unnoticed. */
+    public String password(String name) {
+        return environment.containsKey(name) || flags.containsKey(name)
+                ? required(name, "a password that is not blank")
+                : "";
+    }
+
     /** A required text. */
     public String required(String name, String expected) {
         String given = given(name);

@@ -1,5 +1,6 @@
 package io.slipway.cli.compose;
 
+import io.slipway.cli.connection.OwnPaths;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.InstalledPackage;
@@ -62,7 +63,7 @@ record ClusterFacts(
 
     static ClusterFacts of(SlipwayClient client, Project project, ComposeOptions options) {
         List<Node> nodes = client.nodes().list();
-        List<String> ownPaths = ownPaths(ifOffered(() -> client.accounts().whoami(), Json.object()));
+        List<String> ownPaths = OwnPaths.of(client);
         String group = options.group(project, ownPaths);
         Json policy = ifOffered(() -> client.policies().show(group), Json.object());
         List<App> present = client.apps().withLabels(Translation.SERVICE_LABEL).stream()
@@ -122,16 +123,6 @@ record ClusterFacts(
             }
             throw e;
         }
-    }
-
-    private static List<String> ownPaths(Json user) {
-        List<String> paths = Stream.of("grants", "group_grants")
-                .flatMap(field -> user.get(field).items().stream())
-                .filter(grant -> !grant.get("role").text("").equals("viewer"))
-                .map(grant -> grant.get("path").text("/"))
-                .distinct()
-                .toList();
-        return paths.contains("/") ? List.of() : paths;
     }
 
     /** Whether an instance of edge works now. */

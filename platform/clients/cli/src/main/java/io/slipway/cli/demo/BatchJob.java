@@ -4,7 +4,9 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -63,11 +65,14 @@ final class BatchJob {
         Stream<Json> files = query.json().get("fetch").items().stream()
                 .filter(file -> file.get("destPath").text("").equals(DISCOVERY));
         Json batch = Json.object().with("uri", program).with("destPath", "batch");
+        // The job only submits. Its driver gets the password from the option drivers.secrets of Spark.
+        Map<String, Json> plain = new LinkedHashMap<>(query.json().get("env").fields());
+        plain.values().removeIf(Json::isObject);
         Json run = Json.object()
                 .with("cmd", discovery + SUBMIT.formatted(metric.name(), metric.zone()))
                 .with("cpus", Json.of(new BigDecimal("0.05")))
                 .with("mem", 256)
-                .with("env", query.json().get("env"))
+                .with("env", Json.object(plain))
                 .with(
                         "artifacts",
                         Json.array(Stream.concat(files, Stream.of(batch)).toList()));

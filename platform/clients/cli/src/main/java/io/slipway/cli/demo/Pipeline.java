@@ -1,7 +1,7 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.client.App;
+import io.slipway.cli.connection.TaskLogin;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
@@ -78,9 +78,10 @@ final class Pipeline {
         for (String id : apps) {
             client.apps()
                     .find(id)
-                    .map(App::tasks)
-                    .orElse(List.of())
-                    .forEach(task -> Endpoint.of(context, task).ifPresent(endpoints::add));
+                    .ifPresent(app -> app.tasks().stream()
+                            .flatMap(task -> Endpoint.of(context, task).stream())
+                            .forEach(one -> endpoints.add(
+                                    new Endpoint(one.url(), TaskLogin.add(client, app, one.transport())))));
         }
         return endpoints;
     }

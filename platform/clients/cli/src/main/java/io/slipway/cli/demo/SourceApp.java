@@ -3,6 +3,7 @@ package io.slipway.cli.demo;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.ServiceLabels;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,18 @@ final class SourceApp {
     /** It mostly waits for Kafka, and has to fit on a machine with two CPUs next to the other apps. */
     private static final BigDecimal CPUS = new BigDecimal("0.1");
 
-    private static final Set<String> TAKEN =
-            Set.of("cmd", "args", "mem", "disk", "env", "fetch", "portDefinitions", "healthChecks", "networks", "user");
+    private static final Set<String> TAKEN = Set.of(
+            "cmd",
+            "args",
+            "mem",
+            "disk",
+            "env",
+            "secrets",
+            "fetch",
+            "portDefinitions",
+            "healthChecks",
+            "networks",
+            "user");
 
     private SourceApp() {}
 
@@ -58,6 +69,8 @@ final class SourceApp {
                 .with("RATE", String.valueOf(replay.rate));
         String jdk = sink.labels().getOrDefault("SLIPWAY_JDK", "");
         Json labels = jdk.isEmpty() ? Json.object() : Json.object().with("SLIPWAY_JDK", jdk);
+        String password = sink.labels().get(ServiceLabels.PASSWORD);
+        labels = password == null ? labels : labels.with(ServiceLabels.PASSWORD, password);
         return definition
                 .with("env", env)
                 .with("labels", labels)

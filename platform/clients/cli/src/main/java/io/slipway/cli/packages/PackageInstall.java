@@ -4,6 +4,7 @@ import io.slipway.cli.app.Rollout;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.OwnPaths;
 import io.slipway.client.App;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
@@ -33,7 +34,7 @@ final class PackageInstall extends ApiCommand {
     @Option(
             names = {"--app-id", "--service"},
             paramLabel = "ID",
-            description = "App id for the package. Default: the package's own.")
+            description = "App id for the package. Default: the package's own, below your path if you have one.")
     private String appId = "";
 
     @Mixin
@@ -62,7 +63,7 @@ final class PackageInstall extends ApiCommand {
             nameCommands();
             return;
         }
-        Json options = given.read(context());
+        Json options = inOwnPath(given.read(context()));
         Packages.Installation order = new Packages.Installation(name, version, options, appId);
         if (render) {
             terminal()
@@ -102,6 +103,32 @@ final class PackageInstall extends ApiCommand {
                         .orElse("Hosts and ports: slipway app tasks " + app.id()))
                 .forEach(terminal()::line);
         installed.get("postInstallNotes").text().ifPresent(terminal()::line);
+    }
+
+    /** Names the service below the path of a developer, who may not use the package's default name. */
+    private Json inOwnPath(Json options) {
+        Json service = options.get("service").isMissing() ? Json.object() : options.get("service");
+        List<String> paths =
+                appId.isEmpty() && service.isObject() && service.get("name").isMissing()
+                        ? OwnPaths.of(client())
+                        : List.of();
+        if (paths.isEmpty()) {
+            return options;
+        }
+        String usual = PackageErrors.explained(
+                        client(), name, () -> client().packages().describe(name, version))
+                .at("config", "properties", "service", "properties", "name", "default")
+                .text("")
+                .replaceFirst("^/", "");
+        if (usual.isEmpty() || paths.stream().anyMatch(path -> ("/" + usual + "/").startsWith(path + "/"))) {
+            return options;
+        }
+        String own = paths.get(0).substring(1) + "/" + usual;
+        if (paths.size() > 1 && !render) {
+            throw new CommandException("you are a developer of " + String.join(" and ", paths)
+                    + "; choose a name, such as --set service.name=" + own + ".");
+        }
+        return options.with("service", service.with("name", own));
     }
 
     private void nameCommands() {

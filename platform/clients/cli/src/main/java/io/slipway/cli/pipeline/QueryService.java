@@ -3,6 +3,7 @@ package io.slipway.cli.pipeline;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.TaskLogin;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
@@ -63,7 +64,8 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
             return new QueryService(master + prefix, context.transport(cluster), prefix, store);
         }
         String url = "http://" + task.host() + ":" + task.ports().get(0);
-        return new QueryService(url, context.transports().to(URI.create(url), Optional.empty()), "", store);
+        return new QueryService(
+                url, TaskLogin.add(client, app, context.transports().to(URI.create(url), Optional.empty())), "", store);
     }
 
     private static CommandException missing(SlipwayClient client, String group) {

@@ -21,6 +21,7 @@ import io.slipway.packages.bundle.BundleApi;
 import io.slipway.packages.bundle.BundleCopies;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.packages.install.Caller;
+import io.slipway.packages.install.Connections;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
@@ -114,6 +115,7 @@ public final class CosmosHandler implements HttpHandler {
     public CosmosHandler(
             Repositories repositories,
             Services services,
+            Connections connections,
             Removal removal,
             Managers managers,
             Reading reading,
@@ -122,7 +124,7 @@ public final class CosmosHandler implements HttpHandler {
         this.metrics = metrics;
         Executor worker = reading.worker;
         CorePlugin core = new CorePlugin(reading.corePlugin, reading.timeout, reading.readers, reading.clock);
-        PackageApi packages = new PackageApi(repositories, services, removal, managers, core, worker);
+        PackageApi packages = new PackageApi(repositories, services, connections, removal, managers, core, worker);
         rpc("/package/search", Rpc.ofPackage("search", 1), packages::search);
         rpc("/package/list-versions", Rpc.ofPackage("list-versions", 1), packages::listVersions);
         rpc("/package/describe", Rpc.ofPackage("describe", 3, 2), packages::describe);
@@ -134,7 +136,7 @@ public final class CosmosHandler implements HttpHandler {
         rpc("/package/repository/list", Rpc.ofPackage("repository.list", 1), repository::list);
         rpc("/package/repository/add", Rpc.ofPackage("repository.add", 1), repository::add);
         rpc("/package/repository/delete", Rpc.ofPackage("repository.delete", 1), repository::delete);
-        ServiceApi service = new ServiceApi(repositories, services, worker);
+        ServiceApi service = new ServiceApi(repositories, services, connections, worker);
         for (String prefix : List.of("/service", "/cosmos/service")) {
             rpc(prefix + "/describe", Rpc.ofService("describe"), service::describe);
             rpc(prefix + "/update", Rpc.ofService("update"), service::update);

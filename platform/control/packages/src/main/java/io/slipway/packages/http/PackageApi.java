@@ -16,6 +16,7 @@ import io.slipway.cosmosapi.SearchRequest;
 import io.slipway.cosmosapi.UninstallRequest;
 import io.slipway.http.HttpRequest;
 import io.slipway.packages.install.Caller;
+import io.slipway.packages.install.Connections;
 import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
@@ -31,6 +32,7 @@ import io.slipway.packages.repository.Repositories;
 import io.slipway.packages.repository.StoredPackage;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -65,6 +67,7 @@ final class PackageApi {
 
     private final Repositories repositories;
     private final Services services;
+    private final Connections connections;
     private final Removal removal;
     private final Managers managers;
     private final CorePlugin core;
@@ -73,6 +76,7 @@ final class PackageApi {
     PackageApi(
             Repositories repositories,
             Services services,
+            Connections connections,
             Removal removal,
             Managers managers,
             CorePlugin core,
@@ -81,6 +85,7 @@ final class PackageApi {
         this.managers = managers;
         this.repositories = repositories;
         this.services = services;
+        this.connections = connections;
         this.removal = removal;
         this.worker = worker;
     }
@@ -161,7 +166,11 @@ final class PackageApi {
     CompletableFuture<JsonNode> render(HttpRequest http, ObjectNode body, String type) {
         InstallRequest request = InstallRequest.from(body);
         return requested(request)
-                .thenApplyAsync(requested -> requested.render(request, Caller.of(http)), worker)
+                .thenComposeAsync(
+                        requested -> connected(
+                                        requested.order(request, Caller.of(http)), Caller.of(http, warning -> {}))
+                                .thenApplyAsync(requested::render, worker),
+                        worker)
                 .thenApply(rendered -> JSON.objectNode().set("marathonJson", rendered));
     }
 
@@ -181,14 +190,44 @@ final class PackageApi {
                                 return managers.callPackage(http, manager.get());
                             }
                             if (definition.template().isEmpty() && !first) {
-                                return CompletableFuture.completedFuture(installed(definition, null, urls));
+                                return CompletableFuture.completedFuture(
+                                        installed(definition, null, definition.postInstallNotes(), urls));
                             }
-                            return services.install(Caller.of(http), requested.render(request, Caller.of(http)))
-                                    .thenApply(id ->
-                                            first ? installedV1(definition, id) : installed(definition, id, urls));
+                            return create(Caller.of(http), requested, request)
+                                    .thenApply(made -> first
+                                            ? installedV1(definition, made.id)
+                                            : installed(definition, made.id, made.notes, urls));
                         },
                         worker)
                 .thenApply(answer -> answer);
+    }
+
+    private record Created(String id, Optional<String> notes) {}
+
+    private CompletableFuture<Created> create(Caller caller, Requested requested, InstallRequest request) {
+        return connected(requested.order(request, caller), caller)
+                .thenComposeAsync(
+                        order -> {
+                            ObjectNode rendered = requested.render(order);
+                            Optional<String> notes = Rendering.notes(order);
+                            return connections
+                                    .prepareLogin(caller, rendered, false)
+                                    .thenCompose(done -> services.install(caller, rendered))
+                                    .thenApply(id -> new Created(id, notes));
+                        },
+                        worker);
+    }
+
+    /** Adds the options that lead to the packages which this one uses. */
+    private CompletableFuture<Rendering.Order> connected(Rendering.Order order, Caller caller) {
+        return connections
+                .connect(
+                        caller,
+                        Rendering.id(Rendering.render(order)),
+                        order.definition(),
+                        Objects.requireNonNullElseGet(order.options(), JSON::objectNode))
+                .thenApply(
+                        options -> new Rendering.Order(order.definition(), order.sourceUri(), options, order.appId()));
     }
 
     private static ObjectNode installedV1(PackageDefinition definition, String id) {
@@ -198,13 +237,14 @@ final class PackageApi {
                 .put("appId", id);
     }
 
-    private static ObjectNode installed(PackageDefinition definition, @Nullable String id, ResourceUrls urls) {
+    private static ObjectNode installed(
+            PackageDefinition definition, @Nullable String id, Optional<String> notes, ResourceUrls urls) {
         ObjectNode json =
                 JSON.objectNode().put("packageName", definition.name()).put("packageVersion", definition.version());
         if (id != null) {
             json.put("appId", id);
         }
-        definition.postInstallNotes().ifPresent(notes -> json.put("postInstallNotes", notes));
+        notes.ifPresent(text -> json.put("postInstallNotes", text));
         JsonNode cli = urls.rewritten(definition.json()).path("resource").path("cli");
         if (cli.isObject()) {
             json.set("cli", cli);
@@ -278,7 +318,7 @@ final class PackageApi {
      * @param addresses the SHA-256 of the files in imported bundles, by their original URL
      */
     private record Requested(Catalog catalog, Catalog.Entry entry, Map<String, String> addresses) {
-        ObjectNode render(InstallRequest request, Caller caller) {
+        Rendering.Order order(InstallRequest request, Caller caller) {
             ObjectNode given = DcosOptions.translate(
                     entry.definition(), catalog.releases(entry.stored().name()), request.options());
             ObjectNode resolved = OptionsSchema.resolve(entry.definition(), given);
@@ -286,8 +326,10 @@ final class PackageApi {
                     .config()
                     .ifPresent(config -> OptionRules.warnings(config, Merging.defaults(config), resolved, given)
                             .forEach(caller.warnings()));
-            Rendering.Order order =
-                    new Rendering.Order(entry.definition(), entry.source().uri(), given, request.appId());
+            return new Rendering.Order(entry.definition(), entry.source().uri(), given, request.appId());
+        }
+
+        ObjectNode render(Rendering.Order order) {
             return FetchPins.add(Rendering.render(order), addresses);
         }
     }

@@ -10,7 +10,9 @@ import io.slipway.cosmosapi.ServiceDescribeRequest;
 import io.slipway.cosmosapi.ServiceUpdateRequest;
 import io.slipway.http.HttpRequest;
 import io.slipway.packages.install.Caller;
+import io.slipway.packages.install.Connections;
 import io.slipway.packages.install.Installed;
+import io.slipway.packages.install.Logins;
 import io.slipway.packages.install.Services;
 import io.slipway.packages.options.DcosOptions;
 import io.slipway.packages.options.FixedOptions;
@@ -25,6 +27,7 @@ import io.slipway.packages.repository.Repositories;
 import io.slipway.packages.repository.StoredPackage;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +43,13 @@ final class ServiceApi {
 
     private final Repositories repositories;
     private final Services services;
+    private final Connections connections;
     private final Executor worker;
 
-    ServiceApi(Repositories repositories, Services services, Executor worker) {
+    ServiceApi(Repositories repositories, Services services, Connections connections, Executor worker) {
         this.repositories = repositories;
         this.services = services;
+        this.connections = connections;
         this.worker = worker;
     }
 
@@ -98,6 +103,7 @@ final class ServiceApi {
         ResourceUrls urls = ResourceUrls.of(http);
         return services.get(Caller.of(http), request.appId())
                 .thenCombine(repositories.catalog(), (installed, catalog) -> plan(installed, catalog, request))
+                .thenComposeAsync(plan -> connected(Caller.of(http), plan), worker)
                 .thenComposeAsync(plan -> execute(Caller.of(http), plan, plan.sent, urls), worker);
     }
 
@@ -110,6 +116,27 @@ final class ServiceApi {
             boolean replace,
             Map<String, String> addresses,
             @Nullable ObjectNode sent) {}
+
+    private CompletableFuture<Plan> connected(Caller caller, Plan plan) {
+        // Options of a wrong type are refused before others are added to them.
+        ObjectNode unused = OptionsSchema.resolve(plan.target, plan.options);
+        return connections
+                .reconnect(
+                        caller,
+                        plan.installed,
+                        plan.target,
+                        Objects.requireNonNullElseGet(plan.sent, JSON::objectNode),
+                        plan.options)
+                .thenApply(options -> new Plan(
+                        plan.installed,
+                        plan.current,
+                        plan.target,
+                        plan.sourceUri,
+                        options,
+                        plan.replace,
+                        plan.addresses,
+                        plan.sent));
+    }
 
     private static Plan plan(Installed installed, Catalog catalog, ServiceUpdateRequest request) {
         PackageDefinition current = current(installed, catalog);
@@ -182,12 +209,16 @@ final class ServiceApi {
         if (!plan.replace) {
             keepAddedNodes(plan, rendered);
         }
-        return services.update(caller, plan.installed, rendered).thenApply(deploymentId -> {
-            ObjectNode json = JSON.objectNode();
-            json.set("package", urls.rewritten(plan.target.json()));
-            json.set("resolvedOptions", resolved);
-            return json.put("marathonDeploymentId", deploymentId);
-        });
+        boolean wasOpen = plan.installed.apps().stream().noneMatch(Logins::isRequired);
+        return connections
+                .prepareLogin(caller, rendered, wasOpen)
+                .thenCompose(done -> services.update(caller, plan.installed, rendered))
+                .thenApply(deploymentId -> {
+                    ObjectNode json = JSON.objectNode();
+                    json.set("package", urls.rewritten(plan.target.json()));
+                    json.set("resolvedOptions", resolved);
+                    return json.put("marathonDeploymentId", deploymentId);
+                });
     }
 
     /** Nodes with data that were added by scaling the app stay, unless the update asks for fewer than before. */

@@ -23,11 +23,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The schema of a package's options. */
 public final class OptionsSchema {
+    /** The keyword with the template of the notes for one installation. */
+    public static final String NOTES = "installedNotes";
+
     /** JSON schema draft 4, with the keywords that {@link FixedOptions} and {@link OptionRules} check. */
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(KeptDefaults.KEYWORD))
             .keyword(new NonValidationKeyword(DcosOptions.KEYWORD))
+            .keyword(new NonValidationKeyword(Dependency.KEYWORD))
+            .keyword(new NonValidationKeyword(NOTES))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
             .build();

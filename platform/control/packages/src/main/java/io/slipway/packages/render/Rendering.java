@@ -14,8 +14,10 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionsSchema;
+import io.slipway.runtime.text.DnsLabels;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the template of a package to an app or group for the scheduler. Pure. */
@@ -84,11 +86,36 @@ public final class Rendering {
                         .with("packageVersion", definition.version())));
     }
 
-    /** The options with their defaults, and the resources. */
+    /** The options with their defaults, the resources, and the names of the installation. */
     private static ObjectNode context(Order order) {
         ObjectNode options = OptionsSchema.resolve(order.definition, order.options);
         ObjectNode resource = order.definition.resource().orElseGet(JsonNodeFactory.instance::objectNode);
-        return Merging.deep(options, JsonNodeFactory.instance.objectNode().set("resource", resource));
+        String name = absolute(
+                order.appId != null ? order.appId : options.at("/service/name").asText(order.definition.name()));
+        ObjectNode own = JsonNodeFactory.instance.objectNode();
+        own.putObject("slipway")
+                .put("name", name.substring(1))
+                .put("domain", DnsLabels.label(name, DnsLabels.MAX))
+                .put(
+                        "service-domain",
+                        DnsLabels.label(options.at("/service/name").asText(name), DnsLabels.MAX));
+        return Merging.deep(
+                Merging.deep(own, options),
+                JsonNodeFactory.instance.objectNode().set("resource", resource));
+    }
+
+    /** What the user reads after the installation, with its own names and addresses if the package says them. */
+    public static Optional<String> notes(Order order) {
+        return order.definition
+                .config()
+                .map(config -> config.path(OptionsSchema.NOTES).textValue())
+                .map(notes -> Template.render(notes, context(order), order.definition.name()))
+                .or(order.definition::postInstallNotes);
+    }
+
+    /** The absolute id of a rendered app or group. */
+    public static String id(JsonNode rendered) {
+        return absolute(rendered.path("id").asText());
     }
 
     /** Sets the id of the app or group. Updates the absolute ids and dependencies inside a group. */

@@ -18,7 +18,8 @@ final class Variables {
     private Variables() {}
 
     static List<Finding> unknown(String template, Path file, JsonNode config, JsonNode resource) {
-        Set<String> known = new LinkedHashSet<>(List.of("resource", AS_JSON));
+        Set<String> known = new LinkedHashSet<>(
+                List.of("resource", AS_JSON, "slipway.name", "slipway.domain", "slipway.service-domain"));
         Set<String> open = new LinkedHashSet<>();
         schema(config, "", known, open);
         values(resource, "resource.", known);

@@ -24,6 +24,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** The package manager on a log in memory, before a scheduler and a master that answer as told. */
@@ -32,6 +36,7 @@ final class TestCosmos implements AutoCloseable {
 
     final FakeMarathon marathon;
     final FakeMaster master;
+    final Map<String, String> secrets = new ConcurrentHashMap<>();
     private final ThreadEventLoop loop;
     private final MemoryLog log;
     private final Packages packages;
@@ -67,8 +72,26 @@ final class TestCosmos implements AutoCloseable {
                 log,
                 new LoopbackTransport(marathon),
                 new LoopbackTransport(marathon::inItsOwnName),
-                new LoopbackTransport(master));
+                new LoopbackTransport(master),
+                new Packages.Access(
+                        new LoopbackTransport(request -> CompletableFuture.completedStage(secret(request))),
+                        password -> "hashed",
+                        Set.of("bank", "shop")::contains));
         log.start();
+    }
+
+    private HttpResponse secret(HttpRequest request) {
+        String path = request.path().replace("/secrets/v1/secret/default/", "");
+        if (request.method().equals("GET")) {
+            return HttpResponse.json(
+                    200,
+                    MAPPER.createObjectNode().put("value", secrets.get(path)).toString());
+        }
+        if (request.method().equals("PUT") && secrets.containsKey(path)) {
+            return HttpResponse.empty(409);
+        }
+        secrets.put(path, json(request.text()).path("value").asText());
+        return HttpResponse.empty(204);
     }
 
     private static Path temporary() {

@@ -74,12 +74,13 @@ export const send = async (method, path, body, headers) => (await exchange(metho
 export const operate = (type, body) => send('POST', '/mesos/api/v1', { type, [type.toLowerCase()]: body });
 
 /** A call of the package API, such as `package/search`, with the version of its response. */
-export function cosmos(call, body, version = 1) {
+export async function cosmos(call, body, version = 1) {
   const [kind, verb] = call.split('/');
   const type = (message, number) =>
     `application/vnd.dcos.${kind}.${verb}-${message}+json;charset=utf-8;version=v${number}`;
   const headers = { 'Content-Type': type('request', 1), Accept: type('response', version) };
-  return send('POST', kind === 'service' ? `/cosmos/${call}` : `/${call}`, body, headers);
+  const { data, warnings } = await exchange('POST', kind === 'service' ? `/cosmos/${call}` : `/${call}`, { body, headers });
+  return { ...data, warnings };
 }
 
 /** A path with those parameters that have a value. */

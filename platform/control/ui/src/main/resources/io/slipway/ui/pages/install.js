@@ -6,7 +6,7 @@ import { useData } from '../core/data.js';
 import { count, mebibytes, number, sentence } from '../core/format.js';
 import { parse, pretty, same, valueAt } from '../core/json.js';
 import { go, here, links } from '../core/router.js';
-import { session } from '../core/session.js';
+import { may, ownFolder, session } from '../core/session.js';
 import { drafts } from '../core/store.js';
 import { useTrial } from '../forms/document.js';
 import { countProblems, Fields, ProblemCount } from '../forms/field.js';
@@ -87,12 +87,32 @@ function Review({ definition, sections, before, options, spec }) {
     </div>`;
 }
 
+/** A developer may not use the package's default name. */
+function inOwnFolder(definition) {
+  const name = definition.config?.properties?.service?.properties?.name?.default;
+  const usual = typeof name === 'string' && name.replace(/^\//, '');
+  return !usual || may.change(`/${usual}`) ? {} : { service: { name: ownFolder().slice(1) + usual } };
+}
+
+/** The cluster chooses the app of a dependency that is left empty, so the default must be sent if the user types it. */
+function withOpenDependencies(config) {
+  const open = structuredClone(config);
+  for (const section of Object.values(open?.properties ?? {})) {
+    const app = section.properties?.app;
+    if (/^\/[a-z0-9-]+$/.test(app?.default)) {
+      app.description = `${app.description ?? ''} If it is empty, a new installation takes its team's, else ${app.default}.`;
+      delete app.default;
+    }
+  }
+  return open;
+}
+
 /** @param before the options of the installed `app`; missing for a new installation */
 function Steps({ definition, app, before, reviewing }) {
   const draft = `package ${definition.name} ${app ?? ''}`;
-  const [options, setOptions] = useState(() => parse(drafts.read(draft) ?? '').value ?? before ?? {});
+  const [options, setOptions] = useState(() => parse(drafts.read(draft) ?? '').value ?? before ?? inOwnFolder(definition));
   const [result, setResult] = useState(null);
-  const sections = useMemo(() => optionSections(definition.config), [definition]);
+  const sections = useMemo(() => optionSections(withOpenDependencies(definition.config)), [definition]);
   const work = useWork();
   const named = { packageName: definition.name, packageVersion: definition.version, options };
   const tried = useTrial(JSON.stringify(options), () => cosmos('package/render', { ...named, appId: app }));
@@ -107,7 +127,8 @@ function Steps({ definition, app, before, reviewing }) {
       ? await cosmos('service/update', { appId: app, packageVersion: definition.version, options, replace: true })
       : await cosmos('package/install', named, 2);
     drafts.write(draft, null);
-    setResult({ id: app ?? answer.appId, notes: answer.postInstallNotes, isGroup: 'apps' in (tried.data?.marathonJson ?? {}) });
+    const isGroup = 'apps' in (tried.data?.marathonJson ?? {});
+    setResult({ id: app ?? answer.appId, notes: answer.postInstallNotes, warnings: answer.warnings, isGroup });
   };
   const submit = event => {
     event.preventDefault();
@@ -116,6 +137,7 @@ function Steps({ definition, app, before, reviewing }) {
   if (result) {
     return html`
       <${Card} title="${result.id} is being deployed">
+        ${result.warnings && html`<${Note} kind="wait">${result.warnings}<//>`}
         <p class="lines" role="status">${result.notes}</p>
         <a class="button primary" href=${(result.isGroup ? links.group : links.service)(result.id)}>Watch it start</a>
       <//>`;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class SingleReplicas {
     private static final Pattern REPLICAS = Pattern.compile("=(\\d+)");
 
-    /** Has one replica in every cluster, but is not used, because the package does not turn on logins. */
+    /** Has one replica in every cluster, but is not used, because the login of the package needs no roles. */
     private static final String ROLES = "system_auth";
 
     private SingleReplicas() {}

@@ -14,6 +14,8 @@ import com.datastax.driver.core.exceptions.DriverException;
 import com.datastax.driver.core.policies.FallthroughRetryPolicy;
 import com.datastax.driver.core.policies.RoundRobinPolicy;
 import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.web.ServiceLogin;
+import io.slipway.universe.cassandra.login.ClientPassword;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -25,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs the statements of one user at this node, with the driver that is a part of Cassandra. Not thread-safe. */
@@ -45,7 +48,12 @@ public final class CqlShell {
 
     /** Runs a shell to its end, and returns its exit code. */
     public static int run(
-            InetSocketAddress node, List<String> arguments, InputStream in, OutputStream out, PrintStream err)
+            InetSocketAddress node,
+            Optional<ClientPassword> password,
+            List<String> arguments,
+            InputStream in,
+            OutputStream out,
+            PrintStream err)
             throws IOException {
         ShellOptions options = ShellOptions.parse(arguments);
         Cluster cluster = Cluster.builder()
@@ -56,6 +64,8 @@ public final class CqlShell {
                 .withQueryOptions(new QueryOptions().setMetadataEnabled(false).setFetchSize(PAGE_ROWS))
                 .withSocketOptions(
                         new SocketOptions().setConnectTimeoutMillis(TIMEOUT_MS).setReadTimeoutMillis(TIMEOUT_MS))
+                .withCredentials(
+                        ServiceLogin.USER, password.map(ClientPassword::value).orElse(""))
                 .withoutMetrics()
                 .build();
         try {

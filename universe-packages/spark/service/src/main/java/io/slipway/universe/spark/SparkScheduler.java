@@ -91,7 +91,8 @@ final class SparkScheduler implements Framework.Owner, SparkAccess {
                         settings.task().address(),
                         settings.libraries(),
                         settings.tokenSecret(),
-                        settings.history()),
+                        settings.history(),
+                        settings.driverSecrets()),
                 now(),
                 settings.task().taskPrefix(),
                 settings.task().sharing());

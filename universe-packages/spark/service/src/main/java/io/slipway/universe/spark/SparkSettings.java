@@ -4,6 +4,9 @@ import io.slipway.runtime.config.Problems;
 import io.slipway.universe.framework.Environment;
 import io.slipway.universe.framework.FrameworkTask;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The service's settings, from its environment.
@@ -18,6 +21,7 @@ import java.nio.file.Path;
  * @param manager the folder with the jar of the cluster manager: {@code SPARK_MANAGER}
  * @param token required for changes: {@code SPARK_TOKEN}; empty if there is none
  * @param tokenSecret the secret with that token: {@code SPARK_TOKEN_SECRET}
+ * @param driverSecrets the paths of the secrets that each driver gets, by variable: {@code SPARK_DRIVER_SECRETS}
  */
 record SparkSettings(
         FrameworkTask task,
@@ -29,7 +33,8 @@ record SparkSettings(
         String history,
         Path manager,
         String token,
-        String tokenSecret) {
+        String tokenSecret,
+        Map<String, String> driverSecrets) {
     /**
      * Reads the environment.
      *
@@ -68,7 +73,15 @@ record SparkSettings(
                 history,
                 Path.of(environment.text("SPARK_MANAGER", "manager")),
                 token,
-                environment.text("SPARK_TOKEN_SECRET", ""));
+                environment.text("SPARK_TOKEN_SECRET", ""),
+                pairs(environment.text("SPARK_DRIVER_SECRETS", "")));
+    }
+
+    private static Map<String, String> pairs(String text) {
+        return Stream.of(text.split(","))
+                .map(pair -> pair.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1], (first, last) -> last));
     }
 
     /** Contains no secrets. */

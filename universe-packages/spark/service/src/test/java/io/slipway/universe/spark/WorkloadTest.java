@@ -45,7 +45,12 @@ class WorkloadTest {
     private final Workload workload = new Workload(
             SavedState.EMPTY,
             new ServiceAddress(
-                    "http://door:7070", "http://h:31000", "mvn:org.apache.spark:spark-sql_2.13:4.2.0", "", ""),
+                    "http://door:7070",
+                    "http://h:31000",
+                    "mvn:org.apache.spark:spark-sql_2.13:4.2.0",
+                    "",
+                    "",
+                    Map.of()),
             0,
             "",
             Sharing.NONE);

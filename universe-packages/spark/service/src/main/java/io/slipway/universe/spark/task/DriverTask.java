@@ -98,9 +98,7 @@ public final class DriverTask {
                         command(driver),
                         List.of(),
                         null,
-                        service.tokenSecret().isEmpty()
-                                ? CommandSecrets.NONE
-                                : new CommandSecrets(Map.of("SLIPWAY_SPARK_TOKEN", service.tokenSecret()), Map.of())),
+                        secrets(service)),
                 List.of(),
                 null,
                 new KillPolicy(GRACE),
@@ -113,6 +111,14 @@ public final class DriverTask {
                         "SPARK_DRIVER",
                         driver.id()),
                 offer.role());
+    }
+
+    private static CommandSecrets secrets(ServiceAddress service) {
+        Map<String, String> variables = new TreeMap<>(service.driverSecrets());
+        if (!service.tokenSecret().isEmpty()) {
+            variables.put("SLIPWAY_SPARK_TOKEN", service.tokenSecret());
+        }
+        return new CommandSecrets(variables, Map.of());
     }
 
     private static List<CommandInfo.Uri> files(ServiceAddress service, Submission submission) {

@@ -1,5 +1,7 @@
 package io.slipway.universe.spark.task;
 
+import java.util.Map;
+
 /**
  * What tasks must know of the service and the cluster.
  *
@@ -8,5 +10,12 @@ package io.slipway.universe.spark.task;
  * @param libraries the address of Spark's jars
  * @param tokenSecret the secret with the token for the API; empty if it needs none
  * @param history the folder for the event logs of drivers; empty if they write none
+ * @param driverSecrets the paths of the secrets that each driver gets, by variable
  */
-public record ServiceAddress(String frontDoor, String api, String libraries, String tokenSecret, String history) {}
+public record ServiceAddress(
+        String frontDoor,
+        String api,
+        String libraries,
+        String tokenSecret,
+        String history,
+        Map<String, String> driverSecrets) {}

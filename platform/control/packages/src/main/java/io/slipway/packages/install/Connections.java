@@ -1,0 +1,91 @@
+package io.slipway.packages.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.cosmosapi.PackageDefinition;
+import io.slipway.http.HttpTransport;
+import io.slipway.packages.options.Dependency;
+import io.slipway.packages.render.Rendering;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads from the scheduler what {@link Neighbours} decides by, only for packages that need it. Thread-safe. */
+public final class Connections {
+    private final Upstream marathon;
+    private final Services services;
+    private final Logins logins;
+    private final Predicate<String> isTeam;
+
+    /** @param isTeam whether a top-level name is that of a team */
+    public Connections(HttpTransport marathon, Logins logins, Predicate<String> isTeam) {
+        this.marathon = new Upstream(marathon, "Marathon");
+        this.services = new Services(marathon);
+        this.logins = logins;
+        this.isTeam = isTeam;
+    }
+
+    /** The options of a new installation; see {@link Neighbours#connect}. */
+    public CompletableFuture<ObjectNode> connect(
+            Caller caller, String id, PackageDefinition definition, ObjectNode given) {
+        List<Dependency> needed = dependencies(definition);
+        return needed.isEmpty()
+                ? CompletableFuture.completedFuture(given)
+                : around(caller, id, named(needed, given)).thenApply(around -> around.connect(needed, given));
+    }
+
+    /** The options after an update; see {@link Neighbours#reconnect}. */
+    public CompletableFuture<ObjectNode> reconnect(
+            Caller caller, Installed installed, PackageDefinition target, JsonNode sent, ObjectNode merged) {
+        List<Dependency> needed = dependencies(target);
+        ObjectNode before = installed.options().orElseGet(JsonNodeFactory.instance::objectNode);
+        return needed.isEmpty()
+                ? CompletableFuture.completedFuture(merged)
+                : around(caller, installed.id(), Stream.concat(named(needed, before), named(needed, merged)))
+                        .thenApply(around -> around.reconnect(needed, before, sent, merged));
+    }
+
+    /**
+     * Creates the password of a rendered app or group, and checks that its clients have it.
+     *
+     * @param wasOpen whether it is installed without a login
+     */
+    public CompletableFuture<Void> prepareLogin(Caller caller, ObjectNode rendered, boolean wasOpen) {
+        CompletableFuture<Void> provided = logins.provide(caller, rendered);
+        return Logins.isRequired(rendered)
+                ? provided.thenCompose(done -> around(caller, Rendering.id(rendered), Stream.empty()))
+                        .thenAccept(around -> around.checkClients(rendered, wasOpen))
+                : provided;
+    }
+
+    private static List<Dependency> dependencies(PackageDefinition definition) {
+        return definition.config().map(Dependency::in).orElse(List.of());
+    }
+
+    private static Stream<String> named(List<Dependency> needed, JsonNode options) {
+        return needed.stream().flatMap(one -> Stream.of(one.defaultApp(), one.app(options)));
+    }
+
+    /** @param named ids that are looked up one by one, because they may be hidden or no packages */
+    private CompletableFuture<Neighbours> around(Caller caller, String id, Stream<String> named) {
+        Set<String> apps = ConcurrentHashMap.newKeySet();
+        CompletableFuture<?>[] lookups = named.distinct()
+                .filter(app -> app.matches("(/[a-z0-9][a-z0-9.-]*)+"))
+                .map(app -> marathon.get(caller, "/v2/apps" + app)
+                        .thenAccept(found -> apps.add(app))
+                        .exceptionallyCompose(failure -> Upstream.statusOf(failure) / 100 == 4
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(failure)))
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(lookups)
+                .thenCompose(done -> services.list(caller))
+                .thenApply(installed -> {
+                    installed.forEach(one -> apps.add(one.id()));
+                    return new Neighbours(id, installed, apps, isTeam, caller.warnings());
+                });
+    }
+}

@@ -1,0 +1,100 @@
+package io.slipway.packages.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.slipway.cosmosapi.CosmosError;
+import io.slipway.cosmosapi.CosmosException;
+import io.slipway.http.HttpTransport;
+import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.packages.render.Rendering;
+import io.slipway.runtime.id.Ids;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+
+/**
+ * Creates the secret {@code ID/password} of a package that requires a login, with the permissions of the user. A
+ * secret that exists keeps its value. Thread-safe.
+ */
+public final class Logins {
+    private static final String STORE = "/secrets/v1/secret/default/";
+    private static final int PASSWORD_BYTES = 20;
+
+    private final Upstream secrets;
+    private final UnaryOperator<String> bcrypt;
+    private final Ids ids;
+    private final Executor worker;
+
+    /** @param worker computes the hashes */
+    public Logins(HttpTransport secrets, UnaryOperator<String> bcrypt, Ids ids, Executor worker) {
+        this.secrets = new Upstream(secrets, "Secrets");
+        this.bcrypt = bcrypt;
+        this.ids = ids;
+        this.worker = worker;
+    }
+
+    /** Whether the clients of an app need a password. */
+    public static boolean isRequired(JsonNode app) {
+        return !secretName(app).isEmpty();
+    }
+
+    static String secretName(JsonNode app) {
+        return app.path("labels").path(ServiceLabels.PASSWORD).asText();
+    }
+
+    /** The path of a secret of an app; empty if it has none of this name. */
+    static String source(JsonNode app, String name) {
+        return app.path("secrets").path(name).path("source").asText();
+    }
+
+    /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */
+    public CompletableFuture<Void> provide(Caller caller, JsonNode rendered) {
+        String path = Rendering.id(rendered).substring(1) + "/password";
+        List<String> used = rendered.findValuesAsText("source");
+        // The scheduler refuses any other id, with a better message.
+        if (rendered.findValue(ServiceLabels.PASSWORD) == null
+                || !used.contains(path)
+                || !path.matches("([a-z0-9][a-z0-9.-]*/)+password")) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return create(caller, path, ids.hex(PASSWORD_BYTES))
+                .thenComposeAsync(
+                        password -> used.contains(path + "-hash")
+                                ? provideHash(caller, path, password.strip())
+                                : CompletableFuture.completedFuture(null),
+                        worker);
+    }
+
+    /** The hash is followed by its password, so that a task without bcrypt sees whether it is out of date. */
+    private CompletableFuture<Void> provideHash(Caller caller, String path, String password) {
+        if (!password.matches("[!-~]{8,72}")) {
+            throw new CosmosException(CosmosError.of(
+                    "InvalidPassword",
+                    "The secret [" + path + "] must have 8 to 72 characters of ASCII, without spaces"));
+        }
+        String wanted = bcrypt.apply(password) + " " + password;
+        return create(caller, path + "-hash", wanted)
+                .thenCompose(stored -> stored.endsWith(" " + password)
+                        ? CompletableFuture.completedFuture(null)
+                        : write(caller, "PATCH", path + "-hash", wanted).thenAccept(done -> {}));
+    }
+
+    /** Returns the value that the secret has afterwards. Writing comes first, because only that checks the user. */
+    private CompletableFuture<String> create(Caller caller, String path, String value) {
+        return write(caller, "PUT", path, value)
+                .thenApply(done -> value)
+                .exceptionallyCompose(failure -> Upstream.statusOf(failure) == 409
+                        ? secrets.get(caller, STORE + path)
+                                .thenApply(found -> found.path("value").asText())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<JsonNode> write(Caller caller, String method, String path, String value) {
+        return secrets.send(
+                caller,
+                method,
+                STORE + path,
+                JsonNodeFactory.instance.objectNode().put("value", value));
+    }
+}

@@ -1,0 +1,143 @@
+package io.slipway.packages.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.http.HttpResponse;
+import io.slipway.replication.memory.MemoryDisk;
+import io.slipway.testing.Checkout;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Slipway's own packages find each other, and pass on their passwords. The teams are bank and shop. */
+class ConnectedPackagesTest {
+    private static final String LOGIN = "'security':{'login':true}";
+
+    private final FakeMarathon marathon = new FakeMarathon();
+    private final TestCosmos cosmos =
+            new TestCosmos(Checkout.path("universe-packages/packages"), new MemoryDisk(), marathon);
+
+    @AfterEach
+    void close() {
+        cosmos.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bank/ts, cassandra bank/cassandra, /bank/cassandra",
+        "bank/ts, shop/cassandra bank/db, /bank/db",
+        "bank/a/ts, bank/cassandra bank/a/db, /bank/a/db",
+        "bank/a/ts, bank/cassandra bank/db, /bank/cassandra",
+        "bank/ts, cassandra, /cassandra",
+        "bank/ts, shop/cassandra, /bank/cassandra",
+        "data/ts, cassandra data/cassandra, /cassandra",
+        "data/ts, data/cassandra, /data/cassandra",
+        "data/ts, shop/cassandra, /cassandra",
+        "ts, bank/cassandra, /cassandra"
+    })
+    void aNewInstallationUsesTheNearestOfItsTeam(String id, String installed, String expected) {
+        Stream.of(installed.split(" ")).forEach(one -> install("cassandra", one, ""));
+        install("timeseries", id, "");
+        assertThat(sink(id)).contains("Endpoints " + expected + " cql");
+    }
+
+    @Test
+    void reportsMissingAndAmbiguousDependencies() {
+        assertThat(install("kafka-connect", "bank/connect", ""))
+                .contains("waits for /bank/kafka", "--set service.name=bank/kafka");
+        assertThat(install("kafka-connect", "bank/far", "'kafka':{'servers':'a:1'}"))
+                .doesNotContain("waits for");
+        install("kafka", "bank/a", "");
+        install("kafka", "bank/b", "");
+        assertThat(install("timeseries", "bank/ts", "")).contains("/bank/a or /bank/b", "kafka.app");
+        install("jenkins-agents", "bank/agents", "");
+        assertThat(marathon.apps.get("/bank/agents").path("secrets").toString()).contains("bank/jenkins/pool-token");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUpdateKeepsTheStoreAndItsPassword(boolean replace) {
+        install("cassandra", "cassandra", "");
+        install("timeseries", "bank/old", "");
+        install("cassandra", "bank/cassandra", LOGIN);
+        install("timeseries", "bank/new", "");
+        update("bank/old", "", replace);
+        update("bank/new", "", replace);
+        assertThat(sink("bank/old")).contains("Endpoints /cassandra cql");
+        assertThat(sink("bank/new")).contains("Endpoints /bank/cassandra cql", "bank/cassandra/password");
+        update("bank/new", "'cassandra':{'app':'/cassandra'}", replace);
+        assertThat(sink("bank/new")).doesNotContain("bank/cassandra");
+    }
+
+    @Test
+    void passesSecretsOnlyWithinATeamAndNamesRealAddresses() {
+        assertThat(install("kafka", "bank/kafka", "'security':{'login':true,'tls':'bank/kafka/tls'}"))
+                .contains("broker.bankkafka.l4lb", "secret bank/kafka/password");
+        install("cassandra", "bank/cassandra", LOGIN);
+        install("timeseries", "bank/ts", LOGIN);
+        assertThat(sink("bank/ts"))
+                .contains(cosmos.secrets.keySet())
+                .contains("bank/kafka/tls/ca")
+                .doesNotContain(cosmos.secrets.values());
+        assertThat(cosmos.secrets.values()).hasSize(3).doesNotHaveDuplicates();
+        assertThat(install("timeseries", "shop/ts", "'cassandra':{'app':'/bank/cassandra'}"))
+                .contains("cannot log in");
+        assertThat(sink("shop/ts")).doesNotContain("bank/cassandra/password");
+    }
+
+    @Test
+    void aLoginWaitsForThePackagesOfItsOwnTeamOnly() {
+        assertThat(install("cassandra", "bank/cassandra", "")).contains("It has no login");
+        install("timeseries", "bank/ts", "");
+        install("kairosdb", "shop/k", "'cassandra':{'app':'/bank/cassandra'}");
+        assertThat(cosmos.secrets).isEmpty();
+        assertThat(update("bank/cassandra", LOGIN, false))
+                .startsWith("400")
+                .contains("--set cassandra.password=bank/cassandra/password");
+        Map<String, String> created = Map.copyOf(cosmos.secrets);
+        update("bank/ts", "'cassandra':{'password':'bank/cassandra/password'}", false);
+        assertThat(update("bank/cassandra", LOGIN, false)).startsWith("200").contains("/shop/k cannot log in");
+        assertThat(cosmos.secrets).hasSize(1).isEqualTo(created);
+    }
+
+    @Test
+    void theHashFollowsThePassword() {
+        install("monitoring", "bank/m", LOGIN);
+        cosmos.secrets.put("bank/m/password", "another-one\n");
+        update("bank/m", "", false);
+        assertThat(cosmos.secrets).containsEntry("bank/m/password-hash", "hashed another-one");
+        cosmos.secrets.put("bank/m/password", "short");
+        assertThat(update("bank/m", "", false)).contains("8 to 72 characters");
+    }
+
+    private String install(String name, String id, String options) {
+        return said(cosmos.post(
+                "/package/install",
+                "install",
+                2,
+                ("{'packageName':'" + name + "','appId':'" + id + "','options':{" + options + "}}")
+                        .replace('\'', '"')));
+    }
+
+    private String update(String id, String options, boolean replace) {
+        return said(cosmos.service(
+                "update",
+                ("{'appId':'" + id + "','replace':" + replace + ",'options':{" + options + "}}").replace('\'', '"')));
+    }
+
+    private static String said(HttpResponse.Full answer) {
+        return answer.status() + " " + answer.headers().all("X-Slipway-Warning") + answer.text();
+    }
+
+    private String sink(String id) {
+        return marathon.apps
+                .get("/" + id + "/sink")
+                .deepCopy()
+                .without("labels")
+                .toString();
+    }
+}
