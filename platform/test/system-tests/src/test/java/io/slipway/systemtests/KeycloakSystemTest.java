@@ -39,7 +39,7 @@ class KeycloakSystemTest {
             assertThat(Keycloak.logIn(cluster.url(), "bob")).contains("sso:bob", "admin");
             Await.until(
                     "a check by a refresh token",
-                    () -> cluster.get("/metrics").body().contains("outcome=\"confirmed\""));
+                    () -> cluster.get("/metrics/prometheus").body().contains("outcome=\"confirmed\""));
             assertThat(admin.run(set + "--parameter prompt=")).doesNotContain("prompt", "problem");
         }
     }

@@ -1,6 +1,5 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.sso.LoginAttempt;
 import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.users.AuthError;
@@ -100,7 +99,7 @@ record SsoApi(SingleSignOn sso) {
             List<String> scopes,
             String nameClaim,
             String groupsClaim,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters,
+            Optional<Map<String, String>> parameters,
             List<RoleOfGroup> roles,
             long recheckSeconds,
             long validSeconds,
@@ -258,7 +257,7 @@ record SsoApi(SingleSignOn sso) {
                 provider.claims().scopes(),
                 provider.claims().name(),
                 provider.claims().groups(),
-                provider.claims().parameters(),
+                Optional.of(provider.claims().parameters()).filter(all -> !all.isEmpty()),
                 roles,
                 provider.recheck().toSeconds(),
                 provider.validFor().toSeconds(),
