@@ -232,6 +232,7 @@ public final class Agent {
                         usage::register,
                         logs.search()::register,
                         disk::register,
+                        cleanup::register,
                         data::register,
                         new ImagePullApi(tasks, loop)::register,
                         new PortProbeApi(tasks, loop)::register,

@@ -7,11 +7,19 @@ import io.slipway.agent.sandbox.SandboxCollector;
 import io.slipway.agent.task.TaskOrders;
 import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskServices;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonException;
+import io.slipway.mesosapi.agent.SandboxPurge;
 import io.slipway.runtime.loop.EventLoop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +74,31 @@ public final class DiskCleanup {
         if (schedule.isDue(orders.accepted(), PressureGauge.diskMissing(reading))) {
             cleanUp();
         }
+    }
+
+    /** Adds the route of {@link SandboxPurge}, which any thread can call. */
+    public void register(Router router) {
+        router.on("POST", SandboxPurge.PATH, (request, path) -> {
+            try {
+                return purge(JsonCodec.PLAIN.read(request.body(), SandboxPurge.class));
+            } catch (JsonException e) {
+                return CompletableFuture.completedFuture(HttpResponse.message(400, String.valueOf(e.getMessage())));
+            }
+        });
+    }
+
+    private CompletableFuture<HttpResponse> purge(SandboxPurge order) {
+        Instant now = services.loop().clock().now();
+        Map<String, Instant> removed = new HashMap<>();
+        order.agesMs().forEach((team, age) -> removed.put(team, now.minusMillis(age)));
+        return CompletableFuture.supplyAsync(tasks::sandboxes, services.loop())
+                .thenApplyAsync(
+                        inUse -> {
+                            long left = collector.purge(removed, inUse);
+                            afterwards.run();
+                            return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new SandboxPurge.Result(left)));
+                        },
+                        services.blocking());
     }
 
     private void cleanUp() {

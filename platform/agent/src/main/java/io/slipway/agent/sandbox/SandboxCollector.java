@@ -1,5 +1,6 @@
 package io.slipway.agent.sandbox;
 
+import io.slipway.mesosapi.TaskOwner;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,30 @@ public record SandboxCollector(Path root, Duration maxAge, int maxNumber, Deleti
             }
         }
         return deleted;
+    }
+
+    /**
+     * Deletes the sandboxes that tasks of removed teams have got before the removal.
+     *
+     * @param removed the times by the names of the teams
+     * @return how many of them stay
+     */
+    public long purge(Map<String, Instant> removed, Set<Path> inUse) {
+        List<Path> old = runs().stream()
+                .filter(run -> {
+                    Instant end = removed.get(
+                            teamOf(run.getName(run.getNameCount() - 3).toString()));
+                    return end != null && changed(run.resolveSibling("")).isBefore(end);
+                })
+                .toList();
+        return old.stream().filter(run -> inUse.contains(run) || !delete(run)).count();
+    }
+
+    /** A shortened name still begins with the path of its app. */
+    private static String teamOf(String taskFolder) {
+        return PathNames.decode(taskFolder)
+                .map(task -> TaskOwner.pathOf(task).split("/", 3)[1])
+                .orElseGet(() -> taskFolder.split("_", 2)[0]);
     }
 
     private List<Path> runs() {

@@ -55,6 +55,13 @@ public interface ChangeReview {
         checkCommandIn(spec);
     }
 
+    /**
+     * Returns normally if a volume may be created in this group.
+     *
+     * @throws ApiError if its team has used up its disk
+     */
+    default void checkNewVolume(PathId group) {}
+
     /** As {@link #check}, for a change that is not made. */
     default void checkDryRun(Group before, Group after) {
         check(before, after);

@@ -30,4 +30,14 @@ public interface LaunchGuard {
     default boolean mayPreempt(FrameworkInfo framework, String workload, int priority) {
         return true;
     }
+
+    /** Returns the present pools. The master asks before each decision, so this must be cheap. */
+    default Pools pools() {
+        return Pools.NONE;
+    }
+
+    /** Returns the top-level name whose pool applies to a framework that is not built in. */
+    default String teamOf(FrameworkInfo framework, String role) {
+        return role.split("/", 2)[0];
+    }
 }

@@ -48,13 +48,14 @@ public record DataAccess(String obstacle, List<AgentId> nodes, Map<String, Conta
     public Requirements restrict(Requirements wanted) {
         return nodes.isEmpty()
                 ? wanted
-                : wanted.with(new Constraint(
-                        FIELD,
-                        Constraint.Operator.LIKE,
-                        nodes.stream()
-                                .distinct()
-                                .map(agent -> Pattern.quote(agent.value()))
-                                .collect(Collectors.joining("|"))));
+                : wanted.boundToData()
+                        .with(new Constraint(
+                                FIELD,
+                                Constraint.Operator.LIKE,
+                                nodes.stream()
+                                        .distinct()
+                                        .map(agent -> Pattern.quote(agent.value()))
+                                        .collect(Collectors.joining("|"))));
     }
 
     /** Gives the task of the container with this index its named volumes. */

@@ -117,7 +117,7 @@ public final class Demands {
             Matcher matcher = new Matcher(
                     wanted,
                     data,
-                    OfferCapacity.visible(Node.of(agent), role, all),
+                    OfferCapacity.visible(Node.of(agent), role, all).within(fleet.pools()),
                     others,
                     port -> false,
                     new FreePorts(0, Set.of()));

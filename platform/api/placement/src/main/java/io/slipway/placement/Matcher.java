@@ -6,6 +6,7 @@ import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.mesosapi.AgentFeature;
+import io.slipway.mesosapi.Pools;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
@@ -40,6 +41,7 @@ final class Matcher {
     private final Requirements requirements;
     private final @Nullable DataLocation dataLocation;
     private final Node node;
+    private final Pools pools;
     private final Resources free;
     private final Resources usable;
     private final Resources wantedScalars;
@@ -69,6 +71,7 @@ final class Matcher {
         this.requirements = requirements;
         this.dataLocation = dataLocation;
         this.node = offer.node();
+        this.pools = offer.round().pools();
         this.free = offer.free();
         if (requirements.keepsData()) {
             Resources available = requirements
@@ -121,6 +124,18 @@ final class Matcher {
     }
 
     private List<Integer> check() {
+        if (dataLocation == null && !requirements.isAdmitted(node, pools)) {
+            reject(
+                    RejectReason.UnfulfilledConstraint,
+                    () -> rejection(
+                            RejectReason.UnfulfilledConstraint,
+                            Rejection.POOL,
+                            pools.ofTeams().getOrDefault(requirements.team(), ""),
+                            Pools.of(node.attributes()),
+                            0,
+                            pools.refusal(requirements.team(), node.attributes())));
+            return List.of(); // what else the node lacks does not matter
+        }
         checkRoles();
         checkImage();
         checkJdk();

@@ -2,6 +2,7 @@ package io.slipway.placement;
 
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferRound;
+import io.slipway.mesosapi.Pools;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Roles;
 import io.slipway.resources.Traits;
@@ -73,5 +74,9 @@ public record OfferCapacity(
             all.add(new OfferCapacity(seen.node, role, seen.free, seen.claimedVolumes, round, false));
         }));
         return all;
+    }
+
+    OfferCapacity within(Pools pools) {
+        return new OfferCapacity(node, role, free, claimedVolumes, OfferRound.within(pools), offered);
     }
 }

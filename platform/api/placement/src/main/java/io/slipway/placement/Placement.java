@@ -4,6 +4,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Pools;
 import io.slipway.resources.Resources;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,11 +38,12 @@ public final class Placement {
     private final Bits unused;
     private final Bits offered;
     private final boolean allOffered;
+    private final Pools pools;
     private final Allowances allowances = new Allowances();
     private final Map<AgentId, int[]> byAgent = new HashMap<>();
     private final Map<String, ConstraintColumn> columns = new HashMap<>();
     private final Map<AcceptedRoles, FreeIndex> indexes = new HashMap<>();
-    private final Map<Shape, Known> known = new HashMap<>();
+    private final Map<Alike, Known> known = new HashMap<>();
     private final Map<String, Optional<Bits>> withJava = new HashMap<>();
     private final Map<PathId, App> apps = new HashMap<>();
     private final Map<PathId, PendingInstance> failed = new HashMap<>();
@@ -57,6 +59,9 @@ public final class Placement {
      */
     private record Known(Bits allowed, Bits feasible) {}
 
+    /** @param team empty unless pools restrict the apps */
+    private record Alike(Shape shape, Optional<String> team) {}
+
     private record App(Requirements requirements, Spread spread, Known known, FreeIndex index, long[] scalars) {}
 
     private Placement(PlacementInput input) {
@@ -66,6 +71,7 @@ public final class Placement {
         this.used = new Bits(offers);
         this.unused = Bits.full(offers);
         this.offered = new Bits(offers);
+        this.pools = offers == 0 ? Pools.NONE : input.offers().get(0).round().pools();
         this.allOffered = input.offers().stream().allMatch(OfferCapacity::offered);
         input.kept().values().stream()
                 .flatMap(List::stream)
@@ -178,7 +184,7 @@ public final class Placement {
                 && column(Constraints.ANY_ZONE).values().size() > 1) {
             spread.overZones(placed.stream().map(this::asOffered).toList(), this::column);
         }
-        Known rough = known.computeIfAbsent(Shape.of(requirements), this::known);
+        Known rough = known.computeIfAbsent(alike(requirements), this::known);
         Resources indexed = requirements.scalarsWithout(volume -> volume.type() != Volume.DiskType.ROOT);
         return new App(requirements, spread, rough, index, FreeIndex.scalars(indexed));
     }
@@ -196,7 +202,7 @@ public final class Placement {
     /** An offer that was ruled out for others can fit an instance for which ports are kept. */
     private App seenBy(App app, PendingInstance pending) {
         return withKeptPorts.getOrDefault(app.requirements.app(), Set.of()).contains(pending.index())
-                ? new App(app.requirements, app.spread, known(Shape.of(app.requirements)), app.index, app.scalars)
+                ? new App(app.requirements, app.spread, known(alike(app.requirements)), app.index, app.scalars)
                 : app;
     }
 
@@ -204,9 +210,20 @@ public final class Placement {
         return columns.computeIfAbsent(name, unused -> new ConstraintColumn(name, input.offers()));
     }
 
-    private Known known(Shape shape) {
+    private Alike alike(Requirements wanted) {
+        return new Alike(Shape.of(wanted), wanted.obeys(pools) ? Optional.of(wanted.team()) : Optional.empty());
+    }
+
+    private Known known(Alike apps) {
         Bits allowed = Bits.full(offers);
-        shape.alone().forEach(constraint -> {
+        apps.team().ifPresent(team -> {
+            for (int offer = 0; offer < offers; offer++) {
+                allowed.set(
+                        offer,
+                        pools.admits(team, input.offers().get(offer).node().attributes()));
+            }
+        });
+        apps.shape().alone().forEach(constraint -> {
             ValueCounts nobody = new ValueCounts(constraint.field(), List.of());
             allowed.retain(column(constraint.field()).allowed(constraint, nobody, 1));
         });

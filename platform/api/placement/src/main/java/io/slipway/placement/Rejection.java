@@ -35,6 +35,8 @@ public record Rejection(
         double missing,
         String sentence) {
 
+    static final String POOL = "node pool";
+
     private static final Map<String, String> UNITS = Map.of(
             Resources.CPUS,
             " CPUs",
@@ -87,5 +89,10 @@ public record Rejection(
         return cause + new Value.Scalar(allowed) + UNITS.getOrDefault(Revocable.plainName(resource), " " + resource)
                 + (Revocable.is(resource) ? " more to be borrowed" : " more") + ", but a task needs "
                 + new Value.Scalar(needed) + "; see 'slipway quota list'";
+    }
+
+    /** Returns whether pools keep the workload from the agent. */
+    public boolean isOfPool() {
+        return subject.equals(POOL);
     }
 }

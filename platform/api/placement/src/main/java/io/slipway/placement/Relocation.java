@@ -2,7 +2,6 @@ package io.slipway.placement;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.mesosapi.Fleet;
-import io.slipway.mesosapi.Headroom;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Traits;
@@ -26,9 +25,9 @@ public record Relocation(Node node, Map<String, String> disks, Value.Ranges port
      */
     public static Relocation find(
             Requirements wanted, Fleet fleet, Strategy strategy, List<Node> siblings, List<Node> among) {
-        Fleet unlimited = new Fleet(fleet.agents(), new Headroom(fleet.room().agents(), Map.of()), fleet.complete());
+
         PendingInstance instance = new PendingInstance(wanted, 0, null);
-        Room.Result result = new Room(unlimited, strategy).place(instance, 1, siblings, among);
+        Room.Result result = new Room(fleet.withoutQuotas(), strategy).place(instance, 1, siblings, among);
         if (result.seats().isEmpty()) {
             throw new ApiError(409, wanted.app() + " does not fit there: " + String.join("; ", result.reasons()));
         }

@@ -9,6 +9,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Volume;
 import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.Pools;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param image its container image; null for a process
  * @param volumes its persistent volumes, whose sizes are part of the scalars
  * @param preferences its soft constraints
+ * @param atData whether a constraint keeps it on the nodes that have its data
  */
 public record Requirements(
         PathId app,
@@ -40,7 +42,8 @@ public record Requirements(
         @Nullable String jdkLabel,
         @Nullable String image,
         List<Volume.Persistent> volumes,
-        List<Preference> preferences) {
+        List<Preference> preferences,
+        boolean atData) {
     /** Copies the collections. */
     public Requirements {
         ports = List.copyOf(ports);
@@ -60,7 +63,7 @@ public record Requirements(
             @Nullable String jdkLabel,
             @Nullable String image,
             List<Volume.Persistent> volumes) {
-        this(app, instances, scalars, ports, roles, constraints, jdkLabel, image, volumes, List.of());
+        this(app, instances, scalars, ports, roles, constraints, jdkLabel, image, volumes, List.of(), false);
     }
 
     /** Whether instances have persistent data and therefore must return to the same agent. */
@@ -75,9 +78,10 @@ public record Requirements(
         return size == 0 ? scalars : scalars.without(Resources.scalar(Resources.DISK, (double) size));
     }
 
-    /** Whether an agent is meant by the roles, and by the constraints that depend on the node only. */
-    public boolean matches(Fleet.Member agent) {
-        return agent.total().entries().stream()
+    /** Whether an agent is meant by the roles, by the pools, and by the constraints that depend on the node only. */
+    public boolean matches(Fleet.Member agent, Pools pools) {
+        return isAdmitted(Node.of(agent), pools)
+                && agent.total().entries().stream()
                         .anyMatch(one -> one.name().equals(Resources.CPUS)
                                 && roles.on(Node.of(agent)).resources().contains(one.role()))
                 && !Constraints.breaksAlone(constraints, Node.of(agent));
@@ -87,7 +91,29 @@ public record Requirements(
     public Requirements with(Constraint constraint) {
         List<Constraint> all =
                 Stream.concat(constraints.stream(), Stream.of(constraint)).toList();
-        return new Requirements(app, instances, scalars, ports, roles, all, jdkLabel, image, volumes, preferences);
+        return new Requirements(
+                app, instances, scalars, ports, roles, all, jdkLabel, image, volumes, preferences, atData);
+    }
+
+    Requirements boundToData() {
+        return new Requirements(
+                app, instances, scalars, ports, roles, constraints, jdkLabel, image, volumes, preferences, true);
+    }
+
+    /** The top-level name of the app. */
+    String team() {
+        return app.segments().isEmpty() ? "" : app.segments().get(0);
+    }
+
+    /** Pools keep no instance from its data, and no node from what operators run on every node. */
+    boolean obeys(Pools pools) {
+        return !pools.isNone()
+                && !atData
+                && (pools.tenants().contains(team()) || !constraints.contains(Constraints.OWN_AGENT));
+    }
+
+    boolean isAdmitted(Node node, Pools pools) {
+        return !obeys(pools) || pools.admits(team(), node.attributes());
     }
 
     /** The requirements of {@code app}; without {@code acceptedResourceRoles} it accepts {@code defaultRoles}. */
@@ -103,7 +129,8 @@ public record Requirements(
                 app.labels().get(AppDefinition.JDK_LABEL),
                 app.images().stream().findFirst().orElse(null),
                 app.persistentVolumes(),
-                app.preferences());
+                app.preferences(),
+                false);
         return app.scheduling().everyNode() ? own.with(Constraints.OWN_AGENT) : own;
     }
 }

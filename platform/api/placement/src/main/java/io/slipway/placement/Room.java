@@ -3,6 +3,7 @@ package io.slipway.placement;
 import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.Pools;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ public final class Room {
     private final Map<AgentId, Resources> free;
     private final Map<String, Map<String, Long>> quotas;
     private final Strategy strategy;
+    private final Pools pools;
 
     /** What has been placed minus what has been released: by role, in thousandths by the name of the resource. */
     private final Map<String, Map<String, Long>> charged = new HashMap<>();
@@ -52,6 +54,7 @@ public final class Room {
         this.free = new HashMap<>(fleet.room().agents());
         this.quotas = fleet.room().quotas();
         this.strategy = strategy;
+        this.pools = fleet.pools();
     }
 
     /** Those that take tasks. */
@@ -159,7 +162,7 @@ public final class Room {
     }
 
     private OfferCapacity offer(Node node, String role) {
-        return OfferCapacity.visible(node, role, free(node.agentId()));
+        return OfferCapacity.visible(node, role, free(node.agentId())).within(pools);
     }
 
     private Optional<String> overQuota(Seat seat) {
@@ -188,6 +191,7 @@ public final class Room {
         List<String> reasons = (telling ? offered : refusals)
                 .stream()
                         .sorted(Comparator.comparing(Room::breaksConstraint)
+                                .thenComparing(all -> all.get(0).isOfPool())
                                 .thenComparingInt(List::size)
                                 .thenComparingDouble(all -> all.stream()
                                         .mapToDouble(Rejection::missing)

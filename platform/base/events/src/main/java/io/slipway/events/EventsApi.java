@@ -16,6 +16,8 @@ import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -79,8 +81,19 @@ public final class EventsApi implements HttpHandler {
 
     /** Selects the events about workloads that the caller sees, and those about no workload. */
     public static Predicate<JsonNode> seenBy(Sight sight) {
-        return event -> !sight.isLimited()
-                || sight.sees(event.path("for").asText()) // for which a task is preempted
+        return event -> !sight.isLimited() || sees(sight.at(timeOf(event)), event);
+    }
+
+    private static Instant timeOf(JsonNode event) {
+        try {
+            return Instant.parse(event.path("time").asText());
+        } catch (DateTimeParseException e) {
+            return Instant.EPOCH;
+        }
+    }
+
+    private static boolean sees(Sight sight, JsonNode event) {
+        return sight.sees(event.path("for").asText()) // for which a task is preempted
                 || event.propertyStream()
                         .allMatch(field ->
                                 sees(sight, field.getKey(), field.getValue().asText()));

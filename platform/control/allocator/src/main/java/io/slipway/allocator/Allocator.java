@@ -9,9 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,7 @@ public final class Allocator {
     private final TreeMap<String, FrameworkEntry> frameworks = new TreeMap<>();
     private final OfferFilters offerFilters = new OfferFilters();
     private final AllocationCandidates candidates = new AllocationCandidates();
+    private final Exclusions exclusions = new Exclusions();
     private final DrfSorter sorter;
     private final Quotas quotas;
     private final Loans loans;
@@ -57,8 +60,8 @@ public final class Allocator {
         this.sorter = new DrfSorter(config);
         this.quotas = new Quotas(config);
         this.loans = new Loans(config, quotas);
-        this.kept = new KeptAgents(agents, sorter, quotas, candidates::agent);
-        this.rules = new OfferRules(config, sorter, quotas, loans, offerFilters, kept);
+        this.kept = new KeptAgents(agents, sorter, quotas, exclusions, candidates::agent);
+        this.rules = new OfferRules(config, sorter, quotas, loans, offerFilters, kept, exclusions);
     }
 
     /** Replaces all quotas. A role that is not in {@code all} has none. */
@@ -66,6 +69,17 @@ public final class Allocator {
         quotas.set(all, agents.values());
         last = "";
         nextRecheckNanos = AT_ONCE;
+    }
+
+    /**
+     * Replaces the rule that keeps holders from agents. All filters end, because they were made under the earlier one.
+     *
+     * @param reasons why a holder may start nothing new on the agent with this id; empty if it may
+     */
+    public void exclude(BiFunction<Holder, String, Optional<String>> reasons) {
+        exclusions.set(reasons);
+        agents.keySet().forEach(offerFilters::removeAgent);
+        agents.keySet().forEach(candidates::agent);
     }
 
     /** Changes the weights of some roles; each is above 0. */
@@ -445,7 +459,7 @@ public final class Allocator {
      * cluster the list ends after about {@value Explanation#MOST} reasons; agents are sorted by id.
      */
     public List<Rejection> explain(long nowNanos) {
-        return new Explanation(config, quotas, offerFilters, kept::keptFor, nowNanos)
+        return new Explanation(config, quotas, offerFilters, kept::keptFor, exclusions, nowNanos)
                 .of(agents.values(), frameworks.values());
     }
 

@@ -4,6 +4,7 @@ import io.slipway.resources.Resources;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ final class Explanation {
 
     private final AllocatorConfig config;
     private final Quotas quotas;
+    private final Exclusions exclusions;
     private final OfferFilters offerFilters;
     private final BiFunction<Holder, String, @Nullable Holder> keptFor;
     private final long nowNanos;
@@ -24,10 +26,12 @@ final class Explanation {
             Quotas quotas,
             OfferFilters offerFilters,
             BiFunction<Holder, String, @Nullable Holder> keptFor,
+            Exclusions exclusions,
             long nowNanos) {
         this.keptFor = keptFor;
         this.config = config;
         this.quotas = quotas;
+        this.exclusions = exclusions;
         this.offerFilters = offerFilters;
         this.nowNanos = nowNanos;
     }
@@ -75,6 +79,15 @@ final class Explanation {
                     "the agent has GPUs, and the framework lacks the capability GPU_RESOURCES");
         }
         Resources free = AgentEntry.unlessClaimed(agent.freeFor(role), framework.id);
+        Optional<String> excluded = exclusions.reason(holder, agent.id);
+        if (excluded.isPresent() && !config.isUseful(exclusions.cut(holder, agent.id, free))) {
+            return new Rejection(holder, agent.id, Rejection.Reason.POOL, "the agent " + excluded.get());
+        }
+        return checkAmounts(agent, holder, free);
+    }
+
+    private @Nullable Rejection checkAmounts(AgentEntry agent, Holder holder, Resources free) {
+        String role = holder.role();
         Resources offered = quotas.cut(role, free);
         if (!config.isUseful(offered) && config.isUseful(free)) {
             return new Rejection(holder, agent.id, Rejection.Reason.QUOTA, quotas.why(role));

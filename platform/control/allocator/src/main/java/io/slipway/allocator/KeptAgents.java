@@ -33,13 +33,20 @@ final class KeptAgents {
     private final Map<String, AgentEntry> agents;
     private final DrfSorter sorter;
     private final Quotas quotas;
+    private final Exclusions exclusions;
     private final Consumer<String> ended;
 
     /** @param ended gets the id of each agent that is no longer kept */
-    KeptAgents(Map<String, AgentEntry> agents, DrfSorter sorter, Quotas quotas, Consumer<String> ended) {
+    KeptAgents(
+            Map<String, AgentEntry> agents,
+            DrfSorter sorter,
+            Quotas quotas,
+            Exclusions exclusions,
+            Consumer<String> ended) {
         this.agents = agents;
         this.sorter = sorter;
         this.quotas = quotas;
+        this.exclusions = exclusions;
         this.ended = ended;
     }
 
@@ -102,7 +109,10 @@ final class KeptAgents {
         AgentEntry best = first;
         double most = first.expectedRoom(other -> sorter.isBehind(other, account), since);
         for (AgentEntry agent : agents.values()) {
-            boolean isOpen = agent.active && agent.isMostlyUsed() && holder(agent.id) == null;
+            boolean isOpen = agent.active
+                    && agent.isMostlyUsed()
+                    && holder(agent.id) == null
+                    && exclusions.reason(account.holder, agent.id).isEmpty();
             double room = isOpen ? agent.expectedRoom(other -> sorter.isBehind(other, account), since) : 0;
             if (room > most) {
                 best = agent;

@@ -15,6 +15,7 @@ final class OfferRules {
     private final AllocatorConfig config;
     private final DrfSorter sorter;
     private final Quotas quotas;
+    private final Exclusions exclusions;
     private final Loans loans;
     private final OfferFilters offerFilters;
     private final KeptAgents kept;
@@ -25,10 +26,12 @@ final class OfferRules {
             Quotas quotas,
             Loans loans,
             OfferFilters offerFilters,
-            KeptAgents kept) {
+            KeptAgents kept,
+            Exclusions exclusions) {
         this.config = config;
         this.sorter = sorter;
         this.quotas = quotas;
+        this.exclusions = exclusions;
         this.loans = loans;
         this.offerFilters = offerFilters;
         this.kept = kept;
@@ -135,7 +138,8 @@ final class OfferRules {
 
     /** Without the claims of others. If the agent is kept for another holder, only reserved resources are left. */
     private Resources keep(AgentEntry agent, Account.OfHolder account, Resources offered) {
-        Resources own = AgentEntry.unlessClaimed(offered, account.holder.framework());
+        Resources own =
+                exclusions.cut(account.holder, agent.id, AgentEntry.unlessClaimed(offered, account.holder.framework()));
         return kept.isKeptFrom(agent.id, account) ? own.filter(resource -> !resource.isOpen()) : own;
     }
 

@@ -19,6 +19,8 @@ public record Rejection(Holder holder, String agent, Reason reason, String words
         SUPPRESSED,
         /** The agent has GPUs, and the framework lacks the capability {@code GPU_RESOURCES}. */
         GPU_ONLY,
+        /** The agent is outside the pool of the framework's team, or in one that is kept for other teams. */
+        POOL,
         /** Too little is free for the role. */
         TOO_LITTLE,
         /** The role's limit would be exceeded, or the resources are kept for the guarantees of other roles. */

@@ -166,9 +166,9 @@ public final class HistoryApi implements HttpHandler {
         Sight sight = Sight.of(request);
         return axis.chart(
                 id,
-                axis.series(row.points(), without),
+                axis.series(key.equals(Row.service(id)) ? seen(row.points(), sight, id) : row.points(), without),
                 null,
-                row.marks().stream().filter(mark -> sight.sees(mark.service())));
+                row.marks().stream().filter(mark -> sight.at(mark.time()).sees(mark.service())));
     }
 
     /** A mark is stored with the first round after it. */
@@ -274,7 +274,17 @@ public final class HistoryApi implements HttpHandler {
         return axis.chart(
                 service,
                 axis.series(found.rows().get(2).points(), without),
-                axis.series(old, without),
-                whole.marks().stream());
+                axis.series(seen(old, Sight.of(request), service), without),
+                whole.marks().stream()
+                        .filter(mark -> Sight.of(request).at(mark.time()).sees(service)));
+    }
+
+    /** Leaves out the points of an earlier team of the same name. */
+    private static Map<Long, Point> seen(Map<Long, Point> points, Sight sight, String service) {
+        Map<Long, Point> own = new HashMap<>(points);
+        own.keySet()
+                .removeIf(round -> !sight.at(Instant.ofEpochSecond(round * Span.ROUND_SECONDS))
+                        .sees(service));
+        return own;
     }
 }

@@ -221,6 +221,16 @@ public final class Master implements MasterAccess, AutoCloseable {
         return query(MasterCore::fleet);
     }
 
+    /** Drops the ended tasks at and below a path from the state. Only the leader has them. */
+    public CompletableFuture<Boolean> forgetEndedTasks(String path) {
+        return query((present, moment) -> present.forgetEndedTasks(path));
+    }
+
+    /** Returns the quotas by role. */
+    public CompletableFuture<Map<String, Quota>> quotas() {
+        return query((present, moment) -> present.quotas());
+    }
+
     /** Returns what could be preempted now. */
     public CompletableFuture<Prospect> prospect() {
         return query(MasterCore::prospect);

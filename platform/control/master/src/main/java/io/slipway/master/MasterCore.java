@@ -22,6 +22,7 @@ import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
@@ -91,6 +92,7 @@ final class MasterCore {
     }
 
     void call(long connection, Call call, Moment moment) {
+        state.pools.refresh(offering);
         subscriptions.call(connection, call, moment);
     }
 
@@ -176,6 +178,7 @@ final class MasterCore {
 
     /** Completes a decision: offers free resources, and returns all records and effects. */
     Decision<RegistryRecord, Effect, Boolean> take(Moment moment) {
+        state.pools.refresh(offering);
         priorities.settle(moment);
         offering.offer(priorities.allocate(moment), moment);
         return state.out.take();
@@ -332,5 +335,19 @@ final class MasterCore {
                         .filter(task -> task.taskId().equals(id)
                                 || (task.group() != null && task.group().tasks().contains(id)))
                         .toList());
+    }
+
+    boolean forgetEndedTasks(String path) {
+        Stream.concat(state.frameworks.all().stream(), state.frameworks.ended().stream())
+                .forEach(framework -> state.tasks.forgetCompleted(
+                        framework.id(),
+                        task -> TaskOwner.ofTask(task.id().value())
+                                .filter(owner -> owner.isWithin(path))
+                                .isPresent()));
+        return true;
+    }
+
+    Map<String, Quota> quotas() {
+        return Map.copyOf(state.quotas);
     }
 }

@@ -68,7 +68,9 @@ final class OfferRounds {
             Stream<Grant> others = Stream.concat(
                             foreign.stream(), own.values().stream().flatMap(List::stream))
                     .filter(grant -> !grant.holder().equals(holder));
-            all.add(new Round(wide, new OfferRound(++rounds, allowance, elsewhere(holder, others, moment))));
+            all.add(new Round(
+                    wide,
+                    new OfferRound(++rounds, allowance, elsewhere(holder, others, moment), state.pools.present())));
         });
         return all;
     }

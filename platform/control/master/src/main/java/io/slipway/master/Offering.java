@@ -97,7 +97,7 @@ final class Offering {
 
     /** Offers what was allocated for one task of a workload. */
     OfferId offerPromised(Grant grant, String workload, Moment moment) {
-        Offer offer = offer(grant, workload, OfferRound.NONE);
+        Offer offer = offer(grant, workload, OfferRound.within(state.pools.present()));
         state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
         state.metrics.count("master.offers.sent");
         state.out.send(

@@ -148,7 +148,7 @@ final class Priorities {
                 Waiter waiter = own.waiters.computeIfAbsent(
                         demand.workload(),
                         name -> Objects.requireNonNullElseGet(
-                                before.remove(name), () -> new Waiter(framework, demand, moment)));
+                                before.remove(name), () -> new Waiter(framework, demand, state.pools, moment)));
                 news |= waiter.state(demand);
                 waiter.surplus(moment).forEach(promises::drop);
             }

@@ -54,6 +54,7 @@ final class State {
     final OfferTable offers = new OfferTable();
     final TaskTable tasks = new TaskTable();
     final Allocator allocator;
+    final NodePools pools = new NodePools(this);
     final OfferRounds rounds = new OfferRounds(this);
     final PreemptibleTasks preemptible = new PreemptibleTasks(this);
     /** Agents that operators deactivated or drain. */
@@ -126,6 +127,7 @@ final class State {
 
     /** Registers a framework with the allocator. */
     void share(Framework framework) {
+        pools.frameworkChanged();
         FrameworkInfo info = framework.info();
         boolean gpuAware = info.capabilities().contains(FrameworkInfo.Capability.GPU_RESOURCES);
         allocator.putFramework(framework.id().value(), Set.copyOf(info.roles()), framework.suppressed(), gpuAware);

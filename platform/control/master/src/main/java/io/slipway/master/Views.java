@@ -86,7 +86,11 @@ final class Views {
                         state.total(agent.info()),
                         offering.stateNotOffered(agent) == null))
                 .toList();
-        return new Fleet(members, offering.reservations().headroom(connected), !drains.isFleetIncomplete(moment));
+        return new Fleet(
+                members,
+                offering.reservations().headroom(connected),
+                !drains.isFleetIncomplete(moment),
+                state.guard.pools());
     }
 
     /** An agent as if nothing of it were used or offered. */

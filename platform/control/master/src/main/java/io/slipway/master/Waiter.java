@@ -32,6 +32,7 @@ final class Waiter {
     /** No victims are looked for before. */
     long nextTryNanos = Long.MIN_VALUE;
 
+    private final NodePools pools;
     private Demand demand;
     private List<Need> needs = List.of();
     /** Where tasks were launched since the demand was stated. */
@@ -42,7 +43,8 @@ final class Waiter {
     private long pausedUntilNanos = Long.MIN_VALUE;
     private int wasted;
 
-    Waiter(Framework framework, Demand demand, Moment moment) {
+    Waiter(Framework framework, Demand demand, NodePools pools, Moment moment) {
+        this.pools = pools;
         this.framework = framework;
         this.demand = demand;
         this.progressNanos = moment.nanos();
@@ -139,12 +141,16 @@ final class Waiter {
 
     /** Whether only its size, roles and priority decide where it fits. */
     boolean isUnrestricted() {
-        return demand.agents() == null && demand.limits().isEmpty() && avoidedUntil.isEmpty();
+        return demand.agents() == null
+                && demand.limits().isEmpty()
+                && avoidedUntil.isEmpty()
+                && pools.present().isNone();
     }
 
     boolean suits(Agent agent, Moment moment) {
         Set<AgentId> named = demand.agents();
         return (named == null || named.contains(agent.id()))
+                && pools.suits(framework, demand, agent)
                 && avoidedUntil.getOrDefault(agent.id(), Long.MIN_VALUE) <= moment.nanos()
                 && (agent.info().resources().milli(Resources.GPUS) == 0
                         || framework.info().capabilities().contains(FrameworkInfo.Capability.GPU_RESOURCES));

@@ -138,6 +138,14 @@ public final class Scheduler implements AutoCloseable {
         return engine.submit(builder -> new GroupOperations(new Deployer(builder, ids)).closeGroup(id));
     }
 
+    /** See {@link Entry.GroupForgotten}. */
+    public CompletableFuture<PathId> forgetGroup(PathId id) {
+        return engine.submit(builder -> {
+            builder.record(new Entry.GroupForgotten(id));
+            return builder.decide(id);
+        });
+    }
+
     /** See {@link GroupOperations#groupsWithVolumes}. */
     public CompletableFuture<GroupOperations.GroupsWithVolumes> groupsWithVolumes() {
         return engine.submit(builder -> new GroupOperations(new Deployer(builder, ids)).groupsWithVolumes());

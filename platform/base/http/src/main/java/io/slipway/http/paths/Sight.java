@@ -1,6 +1,7 @@
 package io.slipway.http.paths;
 
 import io.slipway.http.HttpRequest;
+import java.time.Instant;
 
 /** Whose definitions a caller may see. The front door attaches it to the requests of callers who may not see all. */
 public interface Sight {
@@ -31,6 +32,11 @@ public interface Sight {
     /** @param id such as {@code shop.report} */
     default boolean seesJob(String id) {
         return sees(id.replace('.', '/'));
+    }
+
+    /** Returns what it sees of the records from this time, which may be those of an earlier team of the same name. */
+    default Sight at(Instant time) {
+        return this;
     }
 
     /** Whether anything is hidden. */

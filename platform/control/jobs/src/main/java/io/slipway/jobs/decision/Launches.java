@@ -74,7 +74,8 @@ public final class Launches {
     public record Misfit(Offer offer, Rejection rejection) {
         /** For users. */
         public String sentence(Headroom room) {
-            return rejection.explainedBy(room, offer).sentence();
+            return (rejection.isOfPool() ? "no agent that pools allow it takes tasks and has room: " : "")
+                    + rejection.explainedBy(room, offer).sentence();
         }
     }
 
@@ -239,13 +240,17 @@ public final class Launches {
     }
 
     private static Optional<Misfit> misfit(PlacementFailure failure, List<Offer> offers) {
+        Optional<Misfit> found = Optional.empty();
         for (int i = 0; i < offers.size(); i++) {
             List<Rejection> rejections = failure.rejections(i);
             if (!rejections.isEmpty()) {
-                return Optional.of(new Misfit(offers.get(i), rejections.get(0)));
+                found = Optional.of(new Misfit(offers.get(i), rejections.get(0)));
+                if (!rejections.get(0).isOfPool()) {
+                    break;
+                }
             }
         }
-        return Optional.empty();
+        return found;
     }
 
     /** With these a late or repeated run works on the right interval. */

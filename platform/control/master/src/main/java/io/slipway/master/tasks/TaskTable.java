@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,6 +139,11 @@ public final class TaskTable {
     /** The tasks of a framework on unreachable agents. */
     public List<Task> unreachable(FrameworkId framework) {
         return List.copyOf(of(framework).unreachable.values());
+    }
+
+    /** Drops some of a framework's ended tasks from the history. */
+    public void forgetCompleted(FrameworkId framework, Predicate<Task> some) {
+        of(framework).completed.values().removeIf(some);
     }
 
     /** The last tasks that ended, oldest first. */

@@ -114,6 +114,18 @@ sealed interface VolumeBackupRecord {
             return new History(origin, title, wanted, tried, owed, newest, failure);
         }
 
+        /** Returns a copy that belongs to the root, so that only operators and admins can restore it. */
+        History disowned() {
+            return new History(
+                    origin,
+                    new DataVolume.Title("/", title.name(), title.instance(), title.path()),
+                    wanted,
+                    tried,
+                    owed,
+                    last,
+                    failure);
+        }
+
         /** Returns the record for a volume that is to get no backup any more. */
         VolumeBackupRecord released() {
             return last.isEmpty()

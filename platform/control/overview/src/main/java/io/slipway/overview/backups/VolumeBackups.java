@@ -1,6 +1,7 @@
 package io.slipway.overview.backups;
 
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.overview.backups.VolumeBackupRecord.History;
 import io.slipway.overview.backups.VolumeBackupRecord.Settings;
@@ -137,6 +138,20 @@ public final class VolumeBackups {
 
     private static Decision<VolumeBackupRecord, Void, Boolean> write(List<VolumeBackupRecord> records) {
         return new Decision<>(records, List.of(), true);
+    }
+
+    /** Takes the backups of a removed team away from its path, and returns the origins of those that exist. */
+    public CompletableFuture<List<String>> disown(PathId team) {
+        return shell.submit((it, now) -> {
+            List<VolumeBackupRecord> records = it.disown(team);
+            return new Decision<>(
+                    records,
+                    List.of(),
+                    records.stream()
+                            .filter(History.class::isInstance)
+                            .map(one -> ((History) one).origin())
+                            .toList());
+        });
     }
 
     /** Switches them on or off, and returns the problems of the nodes that cannot take any. */

@@ -2,6 +2,7 @@ package io.slipway.overview.backups;
 
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
+import io.slipway.marathonapi.PathId;
 import io.slipway.overview.backups.VolumeBackupRecord.History;
 import io.slipway.overview.backups.VolumeBackupRecord.Settings;
 import io.slipway.replication.Core;
@@ -87,6 +88,14 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
         return histories().stream()
                 .filter(one -> !except.contains(one.origin()) && !one.released().equals(one))
                 .map(History::released)
+                .toList();
+    }
+
+    /** Gives the backups below a path to the root, and stops waiting for further ones. */
+    List<VolumeBackupRecord> disown(PathId team) {
+        return histories().stream()
+                .filter(one -> PathId.absolute(one.title().app()).isWithin(team))
+                .map(one -> one.disowned().released())
                 .toList();
     }
 

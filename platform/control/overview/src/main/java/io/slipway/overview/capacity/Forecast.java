@@ -114,7 +114,8 @@ final class Forecast {
         Set<AgentId> served =
                 current.stream().map(instance -> instance.placed().agentId()).collect(Collectors.toSet());
         List<Node> vacant = state.fleet().agents().stream()
-                .filter(agent -> agent.open() && wanted.matches(agent) && !served.contains(agent.id()))
+                .filter(agent ->
+                        agent.open() && wanted.matches(agent, state.fleet().pools()) && !served.contains(agent.id()))
                 .map(Node::of)
                 .toList();
         trial.start(vacant.size(), null, vacant);

@@ -97,7 +97,7 @@ record NodeLoss(String id, String host, boolean fits, List<Fit> moves, List<Stri
             count = all.size() - siblings.size();
         }
         Requirements wanted = spec == null
-                ? bySize(first, count)
+                ? bySize(PathId.ROOT.child(workload.team().substring(1)), first, count)
                 : Requirements.of(spec, state.scheduler().defaultRoles());
         Trial trial = new Trial(room, state, wanted, workload.priority(), siblings);
         trial.start(count);
@@ -105,7 +105,7 @@ record NodeLoss(String id, String host, boolean fits, List<Fit> moves, List<Stri
     }
 
     /** Other frameworks keep their constraints to themselves. */
-    private static Requirements bySize(Task task, int count) {
+    private static Requirements bySize(PathId team, Task task, int count) {
         Resources size = Workload.size(task);
         String role = task.info().role();
         AcceptedRoles roles =
@@ -113,7 +113,7 @@ record NodeLoss(String id, String host, boolean fits, List<Fit> moves, List<Stri
         Resources known = Revocable.plain(size)
                 .filter(one -> List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS)
                         .contains(one.name()));
-        return new Requirements(PathId.ROOT, count, known, List.of(), roles, List.of(), null, null, List.of());
+        return new Requirements(team, count, known, List.of(), roles, List.of(), null, null, List.of());
     }
 
     /** By its shares of all CPUs and all memory; of equal ones the fullest. */

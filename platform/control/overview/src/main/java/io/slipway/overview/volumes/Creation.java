@@ -12,6 +12,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.VolumeNames;
+import io.slipway.scheduler.volume.NodeChoice;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,9 @@ record Creation(VolumeCatalog catalog, String framework, Transfer transfer, Comp
                 || node(one.agentId()).attributes().values().containsKey("container-vm"));
         Node node = node(kept.map(EngineSearch.EngineVolume::agentId)
                 .orElse(transfer.order().to()));
+        if (kept.isEmpty()) {
+            var unused = NodeChoice.admitted(catalog.master().fleet().join(), transfer.app(), List.of(node));
+        }
         String unique = context.ids().hex(4);
         String id = VolumeNames.id(transfer.app(), NamedVolume.shortName(name), VolumeLocation.NO_INSTANCE, unique);
         AgentVolumes agent = catalog.agent(node.agentId().value(), node.hostname());
@@ -118,6 +122,7 @@ record Creation(VolumeCatalog catalog, String framework, Transfer transfer, Comp
     /** Its users are not known yet. They may mount other volumes of the group too, and most have images. */
     private Node node(@Nullable String wanted) {
         Fleet fleet = catalog.master().fleet().join();
+        String team = transfer.app().segments().stream().findFirst().orElse("");
         Set<AgentId> ofGroup = catalog.scheduler().snapshot().volumes().stream()
                 .filter(one -> one.names().stream().map(NamedVolume::groupOf).anyMatch(transfer.app()::equals))
                 .map(VolumeLocation::agentId)
@@ -125,7 +130,8 @@ record Creation(VolumeCatalog catalog, String framework, Transfer transfer, Comp
         return fleet.agents().stream()
                 .filter(one ->
                         wanted == null ? one.open() : wanted.equals(one.id().value()) || wanted.equals(one.hostname()))
-                .max(Comparator.comparing((Fleet.Member one) -> ofGroup.contains(one.id()))
+                .max(Comparator.comparing((Fleet.Member one) -> fleet.pools().admits(team, one.attributes()))
+                        .thenComparing(one -> ofGroup.contains(one.id()))
                         .thenComparing(
                                 one -> one.total().filter(Resource::isOpen).milli(Resources.MEM) > 0)
                         .thenComparing(EngineSearch::hasEngine)

@@ -295,6 +295,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         if (order.engine() != null) { // the volumes of an engine may be anybody's
             reviewOf(request).checkEnding(Set.of(PathId.ROOT));
         }
+        reviewOf(request).checkNewVolume(transfer.app());
         return new Creation(catalog, found.framework(), transfer, context)::run;
     }
 

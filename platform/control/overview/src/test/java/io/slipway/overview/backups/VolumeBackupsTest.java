@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
@@ -213,5 +214,17 @@ class VolumeBackupsTest implements DataNodes {
         round();
         assertThat(orders.get(0).rules().only()).isEmpty();
         assertThat(orders.get(0).rules().exclude()).containsExactly("c");
+    }
+
+    @Test
+    void theBackupsOfARemovedTeamBelongToTheRoot() {
+        add("/shop/db", 0);
+        round();
+        succeed(0);
+        volumes.clear();
+        assertThat(done(backups.disown(PathId.absolute("/shop")))).containsExactly("/shop/db0");
+        assertThat(done(backups.list(app -> app.startsWith("/shop"))).volumes()).isEmpty();
+        assertThat(backups.find("/shop/db", "/shop/db0")).isCompletedExceptionally();
+        assertThat(done(backups.find("/", "/shop/db0")).snapshots()).containsExactly(snapshot);
     }
 }

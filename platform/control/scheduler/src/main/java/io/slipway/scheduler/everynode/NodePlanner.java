@@ -145,7 +145,7 @@ final class NodePlanner {
         }
         for (Fleet.Member agent : fleet.agents()) {
             List<Instance> here = Objects.requireNonNullElse(byAgent.remove(agent.id()), List.of());
-            if (!wanted.matches(agent)) {
+            if (!wanted.matches(agent, fleet.pools())) {
                 here.forEach(this::misplaced);
             } else if (agent.open()) {
                 survey(agent, here);

@@ -9,6 +9,7 @@ import io.slipway.scheduler.journal.Entry.TreeChanged;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The current tree of groups and apps, earlier trees, and the earlier versions of each app. Owner thread only; the
@@ -73,6 +74,17 @@ public final class TreeHistory {
             newer.add(past);
         }
         trees = List.copyOf(newer);
+    }
+
+    /** Removes a top-level group from all earlier trees. */
+    public void forget(PathId group) {
+        trees = Stream.concat(
+                        trees.stream().limit(1),
+                        trees.stream()
+                                .skip(1)
+                                .map(past -> new Past(
+                                        past.root.withGroups(past.root.groups().without(group)), past.size)))
+                .toList();
     }
 
     /** Replaces the whole history. */

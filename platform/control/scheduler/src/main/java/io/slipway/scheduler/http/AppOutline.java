@@ -9,18 +9,28 @@ final class AppOutline {
     /** The fields that stay, by the name of the object or list that has them. Other objects are emptied. */
     private static final Map<String, String> KEPT = Map.of(
             "app",
-                    "id instances cpus mem disk gpus role version labels container portDefinitions healthChecks tasks"
-                            + " tasksStaged tasksRunning tasksHealthy tasksUnhealthy instancesEnded deployments",
-            "labels", "DCOS_SERVICE_NAME",
-            "container", "type portMappings",
-            "portMappings", "name protocol containerPort hostPort servicePort",
-            "portDefinitions", "name protocol port",
-            "healthChecks", "protocol",
-            "deployments", "id",
+            "id instances cpus mem disk gpus role version labels container portDefinitions healthChecks tasks"
+                    + " tasksStaged tasksRunning tasksHealthy tasksUnhealthy instancesEnded deployments env",
+            // Compose files of teams are translated for the group and the ports of edge.
+            "env",
+            "EDGE_GROUP EDGE_HTTP_PORT EDGE_HTTPS_PORT",
+            "labels",
+            "DCOS_SERVICE_NAME",
+            "container",
+            "type portMappings",
+            "portMappings",
+            "name protocol containerPort hostPort servicePort",
+            "portDefinitions",
+            "name protocol port",
+            "healthChecks",
+            "protocol",
+            "deployments",
+            "id",
             "tasks",
-                    "id appId slaveId host ports state stagedAt startedAt version instanceIndex region zone"
-                            + " healthCheckResults",
-            "healthCheckResults", "alive");
+            "id appId slaveId host ports state stagedAt startedAt version instanceIndex region zone"
+                    + " healthCheckResults",
+            "healthCheckResults",
+            "alive");
 
     private AppOutline() {}
 

@@ -140,6 +140,10 @@ public sealed interface Entry {
         public static final int LEVEL = 3;
     }
 
+    /** The earlier versions and the releases of a removed top-level group are dropped. */
+    @Since(level = 3, feature = "dropping the versions of a removed team")
+    record GroupForgotten(PathId id) implements Entry {}
+
     /** A task ended without being killed. */
     record TaskFailed(Failure failure) implements Entry {}
 

@@ -76,6 +76,7 @@ public final class EntryCodec {
             .with("deployment-removed", Entry.DeploymentRemoved.class)
             .with("image", Entry.ImagePinned.class)
             .with("rebalancing", Entry.RebalancingSet.class)
+            .with("group-forgotten", Entry.GroupForgotten.class)
             .with("failure", Entry.TaskFailed.class)
             .with("volume", Entry.VolumePut.class)
             .with("volume-removed", Entry.VolumeRemoved.class)

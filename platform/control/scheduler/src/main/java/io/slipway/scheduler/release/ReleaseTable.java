@@ -97,6 +97,15 @@ public final class ReleaseTable {
         }
     }
 
+    /** Removes the releases whose apps were all within a removed group, so that none can bring them back. */
+    public void forget(PathId group) {
+        releases.values()
+                .removeIf(release -> release.plan().apps().keySet().stream().allMatch(app -> app.isWithin(group)));
+        activeByApp.values().forEach(ids -> ids.retainAll(releases.keySet()));
+        activeByApp.values().removeIf(Set::isEmpty);
+        list = null;
+    }
+
     /** Removes all releases. */
     public void clear() {
         releases.clear();

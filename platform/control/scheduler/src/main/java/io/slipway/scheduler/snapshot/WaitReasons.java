@@ -75,7 +75,8 @@ final class WaitReasons {
             sentences.add((refusals.size() - AGENTS_SHOWN) + " other agents do not fit either: " + summary(refusals));
         }
         usedByOwnInstance(app, instances, refusals).ifPresent(sentences::add);
-        if (!refusals.isEmpty() && refusals.stream().allMatch(WaitReasons::isLasting)) {
+        if (!refusals.stream().allMatch(WaitReasons::isOutsidePool)
+                && refusals.stream().allMatch(WaitReasons::isLasting)) {
             // Lists show only the first sentence, and what the master withholds would not fit either.
             List<String> passing =
                     sentences.stream().filter(withheld.roles()::containsValue).toList();
@@ -132,12 +133,19 @@ final class WaitReasons {
         if (!refusals.stream().allMatch(refusal -> breaks(refusal, RejectReason.UnfulfilledConstraint))) {
             return Optional.empty();
         }
+        if (refusals.stream().allMatch(WaitReasons::isOutsidePool)) {
+            return Optional.of("no agent that pools allow it takes tasks and has room");
+        }
         if (app.scheduling().revocable()) {
             return Optional.of("no agent that meets its constraints has enough idle CPUs and memory to lend");
         }
         return withheld.agents().isEmpty()
                 ? Optional.empty()
                 : Optional.of("no agent that takes tasks and has room meets its constraints");
+    }
+
+    private static boolean isOutsidePool(OfferStats.Refusal refusal) {
+        return refusal.rejections().stream().anyMatch(Rejection::isOfPool);
     }
 
     private static boolean breaks(OfferStats.Refusal refusal, RejectReason rule) {
@@ -172,6 +180,7 @@ final class WaitReasons {
                 .filter(refusal ->
                         isRecent(refusal.at(), now) && !withheld.agents().containsKey(refusal.agentId()))
                 .sorted(Comparator.comparing(WaitReasons::isExcluded)
+                        .thenComparing(WaitReasons::isOutsidePool)
                         .thenComparingInt(refusal -> refusal.rejections().size())
                         .thenComparingDouble(refusal -> missing(refusal.rejections())))
                 .toList();

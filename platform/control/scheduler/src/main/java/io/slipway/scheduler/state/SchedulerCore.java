@@ -111,6 +111,9 @@ public final class SchedulerCore implements Core<Entry> {
             writers.remove(ended.task());
         } else if (entry instanceof Entry.FrameworkIdChanged known) {
             frameworkId = known.id();
+        } else if (entry instanceof Entry.GroupForgotten gone) {
+            trees.forget(gone.id());
+            releases.forget(gone.id());
         } else if (entry instanceof Entry.RebalancingSet set) {
             rebalances = set.automatic();
         } else if (entry instanceof Entry.ReleaseStarted started) {

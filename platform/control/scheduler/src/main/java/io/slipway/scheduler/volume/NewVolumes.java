@@ -76,10 +76,11 @@ record NewVolumes(DecisionBuilder builder, NodeChoice nodes, Ids ids) {
                 .filter(one -> anchor.isEmpty() || anchor.get().agentId().equals(one.id()))
                 .map(Node::of)
                 .toList();
+        NodeChoice choice = anchor.isPresent() ? nodes.besideData() : nodes;
         try {
-            return nodes.forUsers(household.users(), disk, among, true);
+            return choice.forUsers(household.users(), disk, among, true);
         } catch (ApiError full) {
-            return nodes.forUsers(household.users(), disk, among, false);
+            return choice.forUsers(household.users(), disk, among, false);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.slipway.scheduler.volume;
 
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Fleet;
-import io.slipway.mesosapi.Headroom;
 import io.slipway.placement.Constraints;
 import io.slipway.placement.Node;
 import io.slipway.placement.PendingInstance;
@@ -20,7 +20,6 @@ import io.slipway.scheduler.state.SchedulerCore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,6 +56,11 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
                 reasons.isEmpty()
                         ? "no node for it takes tasks"
                         : reasons.stream().distinct().limit(3).collect(Collectors.joining("; ")));
+    }
+
+    /** A further volume has to join the data that its users have, also if that is outside their pool. */
+    NodeChoice besideData() {
+        return new NodeChoice(core, new Fleet(fleet.agents(), fleet.room(), fleet.complete()), defaultRoles, strategy);
     }
 
     private Optional<String> obstacle(List<RunSpec> users, long diskMb, Node node, boolean whole) {
@@ -106,15 +110,14 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
      */
     public List<VolumeLocation> relocate(
             Household household, List<VolumeLocation> volumes, List<Node> among, String unique) {
-        List<Node> chosen = among;
+        List<Node> chosen = admitted(fleet, volumes.get(0).app(), among);
         if (!household.users().isEmpty() || volumes.stream().anyMatch(one -> !hasOwner(one))) {
-            Fleet unlimited =
-                    new Fleet(fleet.agents(), new Headroom(fleet.room().agents(), Map.of()), true);
-            chosen = List.of(new NodeChoice(core, unlimited, defaultRoles, strategy)
+
+            chosen = List.of(new NodeChoice(core, fleet.withoutQuotas(), defaultRoles, strategy)
                     .forUsers(
                             household.users(),
                             volumes.stream().mapToLong(VolumeLocation::sizeMb).sum(),
-                            among,
+                            chosen,
                             !volumes.get(0).lost()));
         }
         List<VolumeLocation> copies = new ArrayList<>();
@@ -159,5 +162,25 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
                         .filter(one -> one.isActive() && one.index() != volume.index())
                         .toList()));
         return Relocation.find(wanted, fleet, strategy, siblings, among);
+    }
+
+    /**
+     * Returns the nodes that pools allow for a volume at this path. Tasks follow their data, so even a volume without
+     * users must stay within them.
+     *
+     * @throws ApiError 409 if pools exclude all of them
+     */
+    public static List<Node> admitted(Fleet fleet, PathId owner, List<Node> among) {
+        String team = owner.isRoot() ? "" : owner.segments().get(0);
+        List<Node> nodes = among.stream()
+                .filter(node -> fleet.pools().admits(team, node.attributes()))
+                .toList();
+        if (nodes.isEmpty() && !among.isEmpty()) {
+            throw new ApiError(
+                    409,
+                    "agent " + among.get(0).hostname() + " "
+                            + fleet.pools().refusal(team, among.get(0).attributes()));
+        }
+        return nodes;
     }
 }
