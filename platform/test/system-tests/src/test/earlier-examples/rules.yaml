@@ -160,7 +160,8 @@ scenes:
       - slipway team create shop --developer ann,bob --host old.example.com
       - slipway team create bank --host www.example.com
     effect: slipway team list --json
-  - { examples: slipway policy, before: [], effect: slipway policy list --json }
+  # An upgraded cluster hides no definitions, unlike the new one of this test.
+  - { examples: slipway policy, before: [slipway policy set --no-hide-definitions], effect: slipway policy list --json }
   - { examples: 'node (drain|activate)', before: [slipway node activate 127.0.0.1] }
   # The last scene: it stops the agent.
   - examples: grep -Eo .inactive

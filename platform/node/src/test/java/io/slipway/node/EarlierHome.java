@@ -137,7 +137,7 @@ record EarlierHome(
         Teams teams = Teams.start(node, log);
         HttpHandler backups = observers(node, log);
         Jobs jobs = jobs(node, log, master);
-        Started services = Services.start(node, log, scheduler.view(), scheduler.endpoints());
+        Started services = Services.start(node, log, scheduler.view(), scheduler.endpoints(), app -> Instant.MIN);
         HttpHandler autoscale = autoscale(node, log, scheduler, services);
         Leadership leadership = new Leadership(
                 new Leadership.Self("1", URI.create("http://localhost:7070")),

@@ -96,6 +96,8 @@ class HiddenDefinitionsTest extends TlsCluster {
         String output = read(admin, "/system/v1/logs/v2/task/TASK", "shop");
         Reader task = Reader.at("task", URI.create("http://127.0.0.1:" + taskPort), output.split(" ")[1]);
 
+        assertThat(read(shop, "/v2/apps", "bank")).as("on a new cluster").doesNotContain("of-bank");
+        admin.send("POST", "/system/v1/policies", "{'hideDefinitions':false}");
         walk(task);
         assertThat(read(shop, "/v2/apps", "bank")).contains("of-bank");
         Received open = new Received();

@@ -48,6 +48,8 @@ class RouteAnswersTest extends TlsCluster {
             callers.add(new AuthorizedTransport(nobody, "token=" + account(admin, account.split(" "))));
         }
         callers.add(admin);
+        // The released answers are those of a cluster that hides nothing. HiddenDefinitionsTest has the others.
+        Await.get(admin.send(HttpRequest.json("POST", "/system/v1/policies", "{\"hideDefinitions\":false}")));
         script = new RouteScript(
                 callers,
                 Map.of(

@@ -151,12 +151,12 @@ public final class Accounts {
         api.send("DELETE", TOKENS + "/" + Paths.segment(id), Json.MISSING);
     }
 
-    /** The last lines of the audit log, at most 1000, oldest first. For admins only. */
+    /** The last lines of the audit log, at most 1000, oldest first. Owners get those of their teams. */
     public List<Json> audit(int last) {
         return audit(last, Map.of());
     }
 
-    /** @param filters by {@code who}, {@code outcome}, {@code since} and {@code until} */
+    /** @param filters by {@code who}, {@code team}, {@code outcome}, {@code since} and {@code until} */
     public List<Json> audit(int last, Map<String, String> filters) {
         String query = filters.entrySet().stream()
                 .map(filter ->

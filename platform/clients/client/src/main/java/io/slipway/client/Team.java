@@ -2,6 +2,7 @@ package io.slipway.client;
 
 import io.slipway.client.json.Json;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A team: a top-level path with its role, quota, members, Unix user, secrets and names in the network.
@@ -35,5 +36,17 @@ public record Team(Json json) {
     /** What needs an admin's attention, or has no effect on this cluster. */
     public List<String> notes() {
         return json.get("notes").texts();
+    }
+
+    /** The pool of nodes to which it is bound. Teams from {@link Teams#list} do not have it. */
+    public Optional<String> pool() {
+        return Optional.of(json.at("pool", "name").text("")).filter(name -> !name.isEmpty());
+    }
+
+    /** The ids of its CI accounts; empty unless the caller is an owner or an admin. */
+    public List<String> accounts() {
+        return json.get("accounts").items().stream()
+                .map(account -> account.get("uid").text(""))
+                .toList();
     }
 }

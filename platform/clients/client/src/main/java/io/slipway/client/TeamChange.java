@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * What to add to a team and what to remove from it; everything else stays. Immutable: start with {@link #NONE}.
  *
- * <p>A role is {@code developer} or {@code viewer}. A name is {@code host:*.shop.example.com}, {@code port:5432},
+ * <p>A role is {@code owner}, {@code developer} or {@code viewer}.
+ * A name is {@code host:*.shop.example.com}, {@code port:5432},
  * {@code vip:/cart}, {@code service:wiki} or {@code dns:cart-shop}. A resource is {@code cpus}, {@code gpus}, or in
  * MiB {@code mem} or {@code disk}.
  *
@@ -70,6 +71,45 @@ public record TeamChange(Json json) {
 
     public TeamChange withoutGuarantee(String resource) {
         return removing("guarantees", Json.of(resource));
+    }
+
+    /** Adds the CI account {@code ci:TEAM:NAME} as developer or viewer. See {@link Accounts#newToken}. */
+    public TeamChange withAccount(String name, String role) {
+        return new TeamChange(
+                appended(json, "accounts", Json.object().with("name", name).with("role", role)));
+    }
+
+    /** Removes a CI account with its tokens. */
+    public TeamChange withoutAccount(String name) {
+        return removing("accounts", Json.of(name));
+    }
+
+    /** Lets owners send alerts to a host, such as {@code *.example.com} or {@code 10.0.0.9:9093}. */
+    public TeamChange withReceiverHost(String host) {
+        return new TeamChange(appended(json, "receiverHosts", Json.of(host)));
+    }
+
+    public TeamChange withoutReceiverHost(String host) {
+        return removing("receiverHosts", Json.of(host));
+    }
+
+    /** Binds the team to the nodes whose attribute {@code pool} has this value. */
+    public TeamChange withPool(String pool) {
+        return new TeamChange(json.with("pool", pool));
+    }
+
+    public TeamChange withoutPool() {
+        return withPool("");
+    }
+
+    /** Sets whether the team's pool is kept for the teams that are bound to it. */
+    public TeamChange withExclusivePool(boolean exclusive) {
+        return new TeamChange(json.with("exclusive", exclusive));
+    }
+
+    /** Sets whether what the team's volumes really hold counts against its limit for disk. */
+    public TeamChange withCountedDisk(boolean counts) {
+        return new TeamChange(json.with("countsDisk", counts));
     }
 
     private TeamChange removing(String list, Json item) {

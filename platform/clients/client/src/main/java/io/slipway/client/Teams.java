@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Teams: {@code /slipway/v1/teams}. Changes are for admins. One that a failover interrupts is sent again, which
+ * Teams: {@code /slipway/v1/teams}. Changes are for admins, and those of members and CI accounts also for owners.
+ * One that a failover interrupts is sent again, which
  * completes it. Thread-safe.
  */
 public final class Teams {
@@ -53,6 +54,13 @@ public final class Teams {
      */
     public void remove(String name, boolean wipe) {
         Json unused = repeated("DELETE", path(name) + "?wipe=" + wipe, Json.MISSING);
+    }
+
+    /** As {@link #remove}, and returns what stays of the team, in sentences. */
+    public List<String> removeAndReport(String name, boolean wipe) {
+        return repeated("DELETE", path(name) + "?report=true&wipe=" + wipe, Json.MISSING)
+                .get("stays")
+                .texts();
     }
 
     private Json repeated(String method, String path, Json body) {

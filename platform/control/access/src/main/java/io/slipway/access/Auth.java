@@ -208,7 +208,7 @@ public final class Auth implements AutoCloseable {
     /** The paths of which somebody is a developer. */
     public Set<PathId> pathsOfDevelopers() {
         return directory.accounts().users().stream()
-                .flatMap(user -> user.grants().stream())
+                .flatMap(user -> user.identity().grants().stream())
                 .filter(grant -> grant.role() == Role.DEVELOPER)
                 .map(Grant::path)
                 .collect(Collectors.toSet());
@@ -218,7 +218,7 @@ public final class Auth implements AutoCloseable {
     public boolean hasDeveloper(PathId app) {
         return directory.accounts().users().stream()
                 .filter(user -> !user.isService())
-                .flatMap(user -> user.grants().stream())
+                .flatMap(user -> user.identity().grants().stream())
                 .anyMatch(grant ->
                         grant.role() == Role.DEVELOPER && !grant.path().isRoot() && app.isWithin(grant.path()));
     }

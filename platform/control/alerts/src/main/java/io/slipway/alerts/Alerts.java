@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The shell of {@link AlertsCore}: on the leader, it follows the list of problems and sends alerts. Thread-safe. */
@@ -127,9 +128,15 @@ public final class Alerts {
         return shell.submit((state, now) -> decision(List.of(change.apply(state, now))));
     }
 
+    /** See {@link AlertsCore#forgetTeam}. Fails like {@link Shell#submit}. */
+    public CompletableFuture<?> forgetTeam(String team) {
+        return shell.submit((state, now) -> decision(state.forgetTeam(team)));
+    }
+
     /** Sends a test at once, beside the alerts that wait. Its result counts like that of any request. */
-    public CompletableFuture<Sender.Result> test(String name) {
-        return shell.<Message>submit((state, now) -> Decision.reply(Message.test(origin, state.receiver(name), now)))
+    public CompletableFuture<Sender.Result> test(String name, UnaryOperator<Receiver> authorized) {
+        return shell.<Message>submit((state, now) ->
+                        Decision.reply(Message.test(origin, authorized.apply(state.receiver(name)), now)))
                 .thenCompose(message -> sender.send(message)
                         .thenCompose(result -> shell.submit((state, now) ->
                                 new Decision<>(outcome(message.receiver(), 0, result), List.of(), result))));

@@ -8,6 +8,7 @@ import io.slipway.alerts.state.AlertsCore;
 import io.slipway.http.paths.Sight;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -155,7 +156,7 @@ class AlertsTest {
         cluster.begin("/bank/db", true);
         cluster.begin("node", true);
         cluster.call(200, "PUT", "/silences/theirs", "{'path':'/bank','seconds':60}");
-        cluster.user = new AlertsApi.User("ann", false, path -> path.startsWith("/shop"));
+        cluster.user = new AlertsApi.User("ann", false, path -> path.startsWith("/shop"), Map.of());
         cluster.sight = new Sight() {
             @Override
             public boolean sees(String path) {

@@ -5,7 +5,6 @@ import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.secrets.Secrets;
-import io.slipway.access.teamsetup.TeamParts;
 import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.JoinApi;
 import io.slipway.alerts.http.AlertsApi;
@@ -118,7 +117,7 @@ public final class Components {
             Wiring.running(ServiceProxy.COMPONENT, Components::serviceProxy),
             Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),
             Wiring.running(Secrets.COMPONENT, Components::secrets),
-            Wiring.running(TeamsApi.COMPONENT, Components::teams),
+            Wiring.running(TeamsApi.COMPONENT, TeamWiring::start),
             Wiring.running(
                     AuthApi.COMPONENT,
                     context -> Started.serving(context.shared().auth().api())
@@ -191,7 +190,8 @@ public final class Components {
                         master.handler()))
                 .orElseGet(master::handler);
         return Started.serving(masterLog(context).inFrontOf(api))
-                .withHealth(master::health)
+                .withHealth(() -> master.health()
+                        .withProblems(context.shared().disks().quotas().problems()))
                 .withClose(master::close);
     }
 
@@ -288,21 +288,6 @@ public final class Components {
                 new SecretUsers(context.shared().scheduler(), context.shared().jobs());
         return Started.serving(new TaskSecrets(context.shared().master()::runs, secrets.api(users)))
                 .withHealth(secrets::health);
-    }
-
-    private static Started teams(Wiring.Context context) {
-        SharedComponents shared = context.shared();
-        return TeamsApi.start(
-                context.base().component("teams"),
-                new TeamParts(
-                        shared.teams(),
-                        new MasterTeams(shared.master(), shared.scheduler(), shared.jobs()),
-                        shared.auth().users(),
-                        shared.auth().isOn(),
-                        shared.secrets(),
-                        shared.policies(),
-                        shared.enforcement().names(),
-                        shared.enforcement()::checkTeam));
     }
 
     private static Started autoscaler(Wiring.Context context) {

@@ -1,21 +1,29 @@
 package io.slipway.node.master;
 
+import io.slipway.access.disk.DiskUse;
 import io.slipway.access.enforcement.FrameworkPaths;
 import io.slipway.access.permissions.Owners;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.access.teamsetup.TeamCluster;
 import io.slipway.jobs.Jobs;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.master.Master;
+import io.slipway.master.journal.Registry;
+import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.Consumption;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Pools;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.scheduler.Scheduler;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Connects teams with the master's quotas and tasks, the scheduler's groups and volumes, and the jobs. */
-record MasterTeams(Master master, Scheduler scheduler, Jobs jobs) implements TeamCluster {
+record MasterTeams(Master master, Scheduler scheduler, Jobs jobs, TeamDisks disks) implements TeamCluster {
     /** Completes on no event loop, because its readers search all apps. */
     @Override
     public CompletableFuture<Inventory> inventory() {
@@ -41,8 +49,57 @@ record MasterTeams(Master master, Scheduler scheduler, Jobs jobs) implements Tea
                                     .toList(),
                             stored.volumes(),
                             role -> quota(view, role, used.of(role)),
-                            role -> active(view, role));
+                            role -> active(view, role),
+                            team -> sites(view, stored.root(), PathId.ROOT.child(team)));
                 }));
+    }
+
+    @Override
+    public Optional<DiskUse> disk(String team) {
+        return disks.of(team);
+    }
+
+    private List<Site> sites(MasterView view, Group root, PathId team) {
+        Map<AgentId, Site> sites = new HashMap<>();
+        Stream.of(
+                        view.agents().stream().map(AgentView::info),
+                        view.awaited().values().stream(),
+                        view.unreachable().stream().map(Registry.Unreachable::info))
+                .flatMap(some -> some)
+                .forEach(agent -> sites.put(
+                        agent.id(),
+                        new Site(
+                                agent.hostname(),
+                                Pools.of(agent.attributes()),
+                                new ArrayList<>(),
+                                new ArrayList<>(),
+                                new ArrayList<>())));
+        for (FrameworkView framework : view.frameworks()) {
+            PathId path = FrameworkPaths.of(framework.info());
+            for (Task task : framework.tasks()) {
+                Site site = sites.get(task.agentId());
+                if (site == null || task.state().terminal()) {
+                    continue;
+                }
+                PathId owner = path.isRoot() ? Owners.ofTask(task.id().value()) : path;
+                if (owner.isWithin(team)) {
+                    site.tasks().add(owner);
+                } else if (owner.isRoot()
+                        || root.runSpec(owner).filter(RunSpec::isOnEveryNode).isEmpty()) {
+                    site.others()
+                            .add(
+                                    owner.isRoot()
+                                            ? io.slipway.allocator.Quota.owner(
+                                                    task.info().role())
+                                            : TeamsView.topLevel(owner));
+                }
+            }
+        }
+        scheduler.snapshot().volumes().stream()
+                .filter(one -> one.app().isWithin(team))
+                .forEach(one -> Optional.ofNullable(sites.get(one.agentId()))
+                        .ifPresent(site -> site.volumes().add(one.app())));
+        return List.copyOf(sites.values());
     }
 
     private static Quota quota(MasterView view, String role, Resources used) {
@@ -101,11 +158,13 @@ record MasterTeams(Master master, Scheduler scheduler, Jobs jobs) implements Tea
         try {
             var wanted = new io.slipway.allocator.Quota(
                     converted(quota.guarantee(), Value.Scalar::of), converted(quota.limit(), Value.Scalar::of));
-            return master.changeQuotas(Map.of(role, wanted), force).thenAccept(problem -> {
-                if (!problem.isEmpty()) {
-                    throw new ApiError(409, problem.replace("'force'", "--force"));
-                }
-            });
+            return master.changeQuotas(Map.of(role, wanted), force)
+                    .thenAccept(problem -> {
+                        if (!problem.isEmpty()) {
+                            throw new ApiError(409, problem.replace("'force'", "--force"));
+                        }
+                    })
+                    .thenCompose(done -> disks.readLimits());
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
                     ApiError.unprocessable("the quota of " + role + ": " + e.getMessage()));

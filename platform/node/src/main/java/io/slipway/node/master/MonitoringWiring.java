@@ -2,6 +2,8 @@ package io.slipway.node.master;
 
 import io.slipway.access.permissions.Owners;
 import io.slipway.access.permissions.Requester;
+import io.slipway.access.teams.Team;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.alerts.Alerts;
 import io.slipway.alerts.HttpSender;
 import io.slipway.alerts.http.AlertsApi;
@@ -10,41 +12,52 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.paths.Started;
 import io.slipway.marathonapi.PathId;
+import io.slipway.problems.ClusterProblems;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.topology.discovery.DiscoveryApi;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Connects the components through which other systems watch the cluster. */
 final class MonitoringWiring {
     private MonitoringWiring() {}
 
-    static Started alerts(Wiring.Context context) {
-        Foundation base = context.base();
-        SharedComponents shared = context.shared();
-        Alerts alerts = new Alerts(
+    static Alerts startAlerts(Foundation base, ClusterProblems problems) {
+        return new Alerts(
                 new ComponentContext(
                         base.shared().loop(),
                         base.process().ids(),
                         base.process().metrics(),
                         base.events()),
                 base.log(),
-                shared.problems()::current,
+                problems::current,
                 new HttpSender(base.process().clock(), HttpSender.LIMIT),
                 new Origin(base.config().master().clusterName(), base.config().publicUrl() + "/ui/"));
+    }
+
+    static Started alerts(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        Alerts alerts = shared.alerts();
         return Started.serving(new AlertsApi(
                         alerts,
-                        MonitoringWiring::user,
+                        request -> user(request, shared.teams().view()),
                         name -> shared.teams().view().teams().get(name) != null))
                 .withHealth(alerts::health);
     }
 
-    private static AlertsApi.User user(HttpRequest request) {
+    private static AlertsApi.User user(HttpRequest request, TeamsView teams) {
         return request.attached(Requester.class)
                 .map(Requester::identity)
-                .map(who ->
-                        new AlertsApi.User(who.name(), who.mayOperate(), path -> who.mayChange(PathId.absolute(path))))
+                .map(who -> new AlertsApi.User(
+                        who.name(),
+                        who.mayOperate(),
+                        path -> who.mayChange(PathId.absolute(path)),
+                        who.ownedTeams().stream()
+                                .flatMap(name -> Stream.ofNullable(teams.teams().get(name)))
+                                .collect(Collectors.toMap(Team::name, Team::receiverHosts))))
                 .orElse(AlertsApi.User.ANYBODY);
     }
 

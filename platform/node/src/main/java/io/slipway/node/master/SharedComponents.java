@@ -9,8 +9,10 @@ import io.slipway.access.names.NameGuard;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Teams;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
+import io.slipway.alerts.Alerts;
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
@@ -65,6 +67,8 @@ record SharedComponents(
         UsageFeed usage,
         VolumeBackups volumeBackups,
         ClusterProblems problems,
+        Alerts alerts,
+        TeamDisks disks,
         ClusterNames names,
         ClusterNetwork containers,
         NodeNetwork network) {
@@ -92,12 +96,14 @@ record SharedComponents(
                 .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
                 .withPaths(Components.PATHS);
         Auth auth = auth(base, authConfig, leader);
-        Started plans = Services.start(Components.onSharedLoop(base), log, scheduler.view(), scheduler.endpoints());
+        Started plans = plans(base, scheduler, teams);
         ClusterNames names = process.closers()
                 .add(
                         "names",
                         new ClusterNames(
                                 base.shared(), master, scheduler.endpoints(), base.raft(), base.leadership(), leader));
+        ClusterProblems problems = new ClusterProblems(base.component("problems"), log);
+        TeamDisks disks = new TeamDisks(teams, master, scheduler);
         return new SharedComponents(
                 epochs,
                 admission,
@@ -114,11 +120,14 @@ record SharedComponents(
                         policies,
                         teams,
                         new NameGuard(teams::view, auth::pathsOfDevelopers, process.metrics()),
+                        disks.quotas(),
                         new Inventories(master, scheduler, jobs, auth)),
                 plans,
                 new UsageFeed(),
                 new VolumeBackups(Components.onSharedLoop(base), log),
-                new ClusterProblems(base.component("problems"), log),
+                problems,
+                MonitoringWiring.startAlerts(base, problems),
+                disks,
                 names,
                 new ClusterNetwork(
                         base.shared(), log, new NetworkSurroundings(names, master, scheduler, teams, policies, auth)),
@@ -144,6 +153,15 @@ record SharedComponents(
                 () -> List.of(() -> leader),
                 base.shared().ids(),
                 base.shared().clock());
+    }
+
+    private static Started plans(Foundation base, Scheduler scheduler, Teams teams) {
+        return Services.start(
+                Components.onSharedLoop(base),
+                base.log(),
+                scheduler.view(),
+                scheduler.endpoints(),
+                app -> teams.view().lastRemoval(TeamsView.topLevel(app)));
     }
 
     private static EventHub eventHub(ProcessContext process) {
@@ -173,7 +191,7 @@ record SharedComponents(
                             base.config().membership().self(),
                             base.home().resolve("logs"),
                             leader));
-            auditLog = new Auth.AuditLog(audit, audit.api());
+            auditLog = new Auth.AuditLog(audit, audit.api(config.sights().teams()));
         } else {
             ClusterAudit.keepOnly(base.shared().loop(), base.log());
         }

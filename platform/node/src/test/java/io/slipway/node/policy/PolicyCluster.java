@@ -18,6 +18,7 @@ import io.slipway.http.jetty.HttpServer;
 import io.slipway.json.Json;
 import io.slipway.master.MasterConfig;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
 import io.slipway.node.process.Distribution;
@@ -59,6 +60,7 @@ final class PolicyCluster implements Node {
     final EventLoop frameworks;
     private final ProcessContext process;
     private final Path folder;
+    private final AgentGateway gateway;
     private final String url;
     private final HttpTransport network;
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
@@ -99,7 +101,8 @@ final class PolicyCluster implements Node {
                 "the master to lead",
                 Duration.ofSeconds(60),
                 () -> master.master().view().join() != null);
-        agent = new RecordingAgent(master.master().agentGateway());
+        gateway = master.master().agentGateway();
+        agent = new RecordingAgent(gateway);
         if (logins) {
             Await.despiteErrors("the first login", Duration.ofSeconds(60), () -> {
                 master.auth().createFirst(ADMIN, PASSWORD).join();
@@ -125,6 +128,20 @@ final class PolicyCluster implements Node {
                 send(user, "POST", "/acs/api/v1/auth/login", "{'uid':'" + user + "','password':'" + PASSWORD + "'}");
         tokens.put(user, Json.parse(answer.body()).path("token").asText());
         return answer.status() == 200;
+    }
+
+    RecordingAgent addAgent(String host, String attributes) {
+        RecordingAgent added = new RecordingAgent(gateway, host, attributes);
+        Await.until(
+                "the agent " + host, () -> ok(ADMIN, "GET", "/mesos/slaves", "").contains(host));
+        return added;
+    }
+
+    /** Lets a user create an API token, with which later requests of {@code uid} are sent. Returns its id. */
+    String useToken(String creator, String uid) {
+        var token = Json.parse(ok(creator, "POST", "/acs/api/v1/tokens", "{'name':'pipeline','uid':'" + uid + "'}"));
+        tokens.put(uid, token.path("token").asText());
+        return token.path("id").asText();
     }
 
     void addDeveloper(String user, String path) {

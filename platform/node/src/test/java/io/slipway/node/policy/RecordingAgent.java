@@ -1,6 +1,7 @@
 package io.slipway.node.policy;
 
 import io.slipway.access.permissions.Owners;
+import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
@@ -29,13 +30,19 @@ final class RecordingAgent implements AgentGateway.Listener {
     private final AgentGateway.Session session;
 
     RecordingAgent(AgentGateway gateway) {
+        this(gateway, "127.0.0.1", "");
+    }
+
+    /** @param attributes further ones, each after a semicolon */
+    RecordingAgent(AgentGateway gateway, String host, String attributes) {
         session = gateway.open(this);
         AgentInfo info = new AgentInfo(
                 null,
-                "127.0.0.1",
+                host,
                 5051,
                 Resources.parse("cpus:1000;mem:1000000;disk:9000000;ports:[1-32000]"),
-                Attributes.parse("task-isolation:full;container-engine:docker;jdk:{8,11,17,21}"),
+                Attributes.parse("task-isolation:full;container-engine:docker;jdk:{8,11,17,21};"
+                        + AgentFeature.NAMED_VOLUMES.attribute() + ":" + AgentFeature.YES + attributes),
                 Distribution.VERSION);
         session.send(new FromAgent.Register(info, List.of(), List.of()));
     }

@@ -120,6 +120,7 @@ final class PermissionTable {
                     "tasks of apps in /edge" -> User.DEVELOPER;
             // An unreadable call of Mesos counts as a change, and operators may do what nodes may.
             case "operator, admin", "any role to read", "masters and agents of this cluster" -> User.OPERATOR;
+            case "owner of the team" -> who.contains("operator") ? User.OPERATOR : User.ADMIN;
             case "admin" -> User.ADMIN;
             default -> throw new AssertionError(PAGE + " names a permission that this test does not know: " + who);
         };

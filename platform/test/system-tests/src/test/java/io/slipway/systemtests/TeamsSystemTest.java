@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
 import io.slipway.testing.SystemTest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -48,6 +49,56 @@ class TeamsSystemTest {
             namesHaveOwners(ann);
             removalLeavesNothing(ann);
         }
+    }
+
+    @Test
+    @LongTest(
+            seconds = 70,
+            guards = {"access"})
+    void realDiskUseCountsAndLogsEndWithTheTeam() {
+        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--auth")) {
+            admin = slipway;
+            token = admin.logIn("admin", AuthSystemTest.passwordIn(admin));
+            send(admin, 201, "PUT /acs/api/v1/users/ann", "{'password':'" + PASSWORD + "'}");
+            Slipway ann = Slipway.at(admin.url());
+            ann.logIn("ann", PASSWORD);
+            team("create shop --owner ann --disk 20m");
+            send(
+                    ann,
+                    201,
+                    "PUT /v2/apps/shop/db",
+                    DB.replace("echo x", "head -c 32000000 /dev/urandom > data/big; echo x"));
+            awaitStart(1);
+            Slipway.await(
+                    "the problem",
+                    SOON,
+                    () -> ann.get("/slipway/v1/problems").body().contains("team-disk-full") ? true : null);
+            assertThat(team("show shop")).contains("volumes hold 30 MiB");
+            removeDatabase();
+            assertThat(send(ann, 403, "PUT /v2/apps/shop/more", DB)).contains("would take 35 MiB");
+            send(ann, 201, "PUT /v2/apps/shop/db", DB);
+            awaitStart(2);
+            removeDatabase();
+            String logs = "/slipway/v1/logs?group=/shop";
+            String chart = "/slipway/v1/history/services/shop/db";
+            assertThat(ann.get(logs).body()).contains("start 1", "start 2");
+            assertThat(ann.json(chart).path("series")).isNotEmpty();
+
+            assertThat(team("remove shop --wipe --yes --json"))
+                    .contains("stays")
+                    .doesNotContain("may be left");
+            team("create shop --owner ann");
+            assertThat(ann.get(logs).body()).doesNotContain("start 1", "start 2");
+            assertThat(ann.json(chart).path("series")).isEmpty();
+        }
+    }
+
+    private void removeDatabase() {
+        send(admin, 200, "DELETE /v2/apps/shop/db?force=true", "");
+        Slipway.await(
+                "the end of the database",
+                SOON,
+                () -> admin.json("/v2/deployments").isEmpty() ? true : null);
     }
 
     private void namesHaveOwners(Slipway ann) {

@@ -344,12 +344,26 @@ abstract class UiJourneys extends UiPart {
         ui.fill("Name", "lab.example.org");
         ui.confirm("Reserve");
         ui.sees("host:lab.example.org");
+        ui.ask("Add a CI account");
+        ui.fill("Name", "deploy");
+        ui.confirm("Add");
+        ui.sees("ci:lab:deploy");
+        ui.ask("Create a token");
+        ui.fill("What it is for", "pipeline");
+        ui.confirm("Create");
+        ui.sees("Copy the token now");
+        ui.sees("Last used: never");
+        ui.ask("Change settings");
+        ui.fill("Hosts for receivers", "hooks.example.org");
+        ui.confirm("Save");
+        ui.sees("hooks.example.org");
         ui.inspect("team");
         ui.open("/ui/teams");
         ui.sees("0 of 2");
         ui.inspect("teams");
         fillDialog("lab", "Remove the team", "Remove", "Type lab to confirm", "lab");
         ui.sees("There are no teams");
+        ui.sees("until the log is compacted");
     }
 
     @Test

@@ -22,6 +22,8 @@ abstract class UiRoles extends UiPart {
     @Test
     @Order(1)
     void aViewerFollowsALinkAndIsOfferedNoChanges() {
+        // Both users also open /db, for which they have no role.
+        send("POST", "/system/v1/policies", "{'hideDefinitions':false}");
         ui.logIn("/ui/service/shop/cart/-/instances?sort=-since", "vera", PASSWORD);
         assertThat(ui.page().url()).endsWith("/ui/service/shop/cart/-/instances?sort=-since");
         ui.click("Log");

@@ -25,6 +25,10 @@ public enum Need {
     CALL("any role to read; operator, admin to change"),
     /** To change the whole cluster. */
     OPERATE("operator, admin"),
+    /** To manage a team; the handler checks which one. */
+    OWN("owner of the team; admin"),
+    /** To manage receivers of alerts; the handler checks whose they are. */
+    OWN_OR_OPERATE("owner of the team; operator, admin"),
     /** For nodes of the cluster. */
     NODE("masters and agents of this cluster"),
     /** To report traffic, which can delay stops and decide releases. */

@@ -34,11 +34,7 @@ final class AlertTrial extends ApiCommand {
 
     @Override
     protected void run() {
-        List<String> chosen = names.isEmpty()
-                ? client().alerts().list().receivers().stream()
-                        .map(Alerts.Receiver::name)
-                        .toList()
-                : names;
+        List<String> chosen = names.isEmpty() ? managed() : names;
         if (chosen.isEmpty()) {
             throw new CommandException("there are no receivers; add one with 'slipway alert add'");
         }
@@ -58,6 +54,15 @@ final class AlertTrial extends ApiCommand {
         if (json()) {
             terminal().json(Json.array(results));
         }
+    }
+
+    /** The cluster shows a server only to those who manage its receiver. Who manages none is told so by the test. */
+    private List<String> managed() {
+        List<Alerts.Receiver> all = client().alerts().list().receivers();
+        List<Alerts.Receiver> own = all.stream()
+                .filter(one -> one.json().get("server").text().isPresent())
+                .toList();
+        return (own.isEmpty() ? all : own).stream().map(Alerts.Receiver::name).toList();
     }
 
     private Optional<String> test(String name) {

@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
             "%nExamples:",
             "  slipway audit",
             "  slipway audit --who ann --since 7d",
+            "  slipway audit --team shop",
             "  slipway audit --outcome refused --limit 1000 --json"
         })
 public final class AuditCommand extends ApiCommand {
@@ -28,6 +29,12 @@ public final class AuditCommand extends ApiCommand {
 
     @Option(names = "--who", paramLabel = "USER", description = "Only show the entries of this user.")
     private String who = "";
+
+    @Option(
+            names = "--team",
+            paramLabel = "TEAM",
+            description = "Only show the entries about this team. Owners only see those of their teams.")
+    private String team = "";
 
     @Option(names = "--outcome", paramLabel = "OUTCOME", description = "Only show done, refused or failed requests.")
     private String outcome = "";
@@ -60,7 +67,16 @@ public final class AuditCommand extends ApiCommand {
                     "--limit is " + limit + ", expected 1 to " + LIMIT_MAX + "; --until shows earlier entries");
         }
         Map<String, String> filters = new TreeMap<>(Map.of(
-                "who", who, "outcome", outcome, "since", time("--since", since), "until", time("--until", until)));
+                "who",
+                who,
+                "team",
+                team,
+                "outcome",
+                outcome,
+                "since",
+                time("--since", since),
+                "until",
+                time("--until", until)));
         filters.values().removeIf(String::isEmpty);
         List<Json> lines = client().accounts().audit(limit, filters);
         if (json()) {

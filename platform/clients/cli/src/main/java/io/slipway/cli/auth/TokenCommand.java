@@ -29,7 +29,8 @@ final class TokenCommand {
             footer = {
                 "%nExamples:",
                 "  slipway auth token create jenkins --expires 30d",
-                "  slipway auth token create deploy --for ci > token.txt"
+                "  slipway auth token create deploy --for ci > token.txt",
+                "  slipway auth token create pipeline --for ci:shop:deploy"
             })
     static final class Create extends ApiCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the token.")
@@ -45,7 +46,7 @@ final class TokenCommand {
         @Option(
                 names = "--for",
                 paramLabel = "UID",
-                description = "User that the token is for (admins only). Default: you.")
+                description = "User that the token is for: any for admins, a CI account for owners. Default: you.")
         private @Nullable String uid;
 
         Create(Context context) {

@@ -103,9 +103,9 @@ final class UserCommand {
 
         static String[] parsed(String role) {
             String[] parts = role.split(":", 2);
-            if (!List.of("admin", "operator", "developer", "viewer").contains(parts[0])) {
-                throw CommandException.usage(
-                        "--role " + role + ": expected admin, operator, viewer[:PATH] or developer:PATH");
+            if (!List.of("admin", "operator", "owner", "developer", "viewer").contains(parts[0])) {
+                throw CommandException.usage("--role " + role
+                        + ": expected admin, operator, viewer[:PATH] or developer:PATH, or owner:/TEAM");
             }
             return new String[] {parts[0], parts.length < 2 ? "/" : parts[1]};
         }

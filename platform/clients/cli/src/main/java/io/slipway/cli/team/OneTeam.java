@@ -7,6 +7,7 @@ import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Team;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.EscapedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,16 +34,30 @@ abstract class OneTeam extends ApiCommand {
             terminal().json(all);
             return;
         }
-        String description = all.get("description").text("");
+        String description = EscapedText.line(all.get("description").text(""));
         fact("Team", List.of(team.name() + (description.isEmpty() ? "" : ": " + description)));
         fact("Path", List.of("/" + team.name() + ", with " + workloads(team)));
         fact(
                 "Unix user",
                 List.of(team.unixUser() + " (" + all.at("unixUser", "uid").number(0) + ")"));
         if (!all.get("members").isMissing()) {
+            factIfAny("Owners", members(team, "owner"));
             fact("Developers", members(team, "developer"));
             fact("Viewers", members(team, "viewer"));
         }
+        factIfAny(
+                "CI tokens",
+                all.get("accounts").items().stream().flatMap(OneTeam::tokens).toList());
+        factIfAny("Alerts to", all.get("receiverHosts").texts());
+        factIfAny(
+                "Pool",
+                team
+                        .pool()
+                        .map(pool -> pool + ", with "
+                                + Format.count(all.at("pool", "nodes").items().size(), "node")
+                                + (all.at("pool", "exclusive").flag(false) ? ", kept for its teams" : ""))
+                        .stream()
+                        .toList());
         fact("Secrets", all.get("secrets").texts());
         fact("Policy", all.get("policy").texts());
         terminal().line("");
@@ -58,6 +73,25 @@ abstract class OneTeam extends ApiCommand {
                 .collect(Collectors.joining(", "));
     }
 
+    private static Stream<String> tokens(Json account) {
+        String uid = account.get("uid").text("");
+        List<Json> tokens = account.get("tokens").items();
+        return tokens.isEmpty()
+                ? Stream.of(uid + " has none: slipway auth token create NAME --for " + uid)
+                : tokens.stream()
+                        .map(token ->
+                                uid + " '" + EscapedText.line(token.get("name").text("")) + "' (id "
+                                        + token.get("id").text("") + "), until "
+                                        + token.get("expires").text("") + ", last used "
+                                        + token.get("used").text("never"));
+    }
+
+    private void factIfAny(String label, List<String> lines) {
+        if (!lines.isEmpty()) {
+            fact(label, lines);
+        }
+    }
+
     private void fact(String label, List<String> lines) {
         terminal()
                 .line("%-12s".formatted(label + ":")
@@ -70,8 +104,8 @@ abstract class OneTeam extends ApiCommand {
             for (Json one : team.json().get(list).items()) {
                 String extent = one.get("path").text("group");
                 if (one.get("role").text("").equals(role)) {
-                    members.add(
-                            one.get("name").text("") + (extent.equals("/" + team.name()) ? "" : " (" + extent + ")"));
+                    members.add(EscapedText.line(one.get("name").text(""))
+                            + (extent.equals("/" + team.name()) ? "" : " (" + extent + ")"));
                 }
             }
         }

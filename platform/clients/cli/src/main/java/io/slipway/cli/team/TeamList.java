@@ -6,6 +6,7 @@ import io.slipway.cli.quota.Amounts;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Team;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.EscapedText;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -35,7 +36,7 @@ final class TeamList extends ApiCommand {
                     Amounts.use(team.quota(), "cpus"),
                     Amounts.use(team.quota(), "mem"),
                     OneTeam.workloads(team),
-                    team.json().get("description").text("")));
+                    EscapedText.line(team.json().get("description").text(""))));
             table.print(terminal());
         }
     }

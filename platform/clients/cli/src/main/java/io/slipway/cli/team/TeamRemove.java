@@ -4,6 +4,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Parameters;
         aliases = "rm",
         description = {
             "Removes a team with its group, quota, policy and names, and its members' roles for its path.",
+            "It also deletes its CI accounts, receivers, silences, logs and earlier versions, and lists what stays.",
             "Remove its apps, pods and jobs first. The members keep their accounts."
         },
         footer = {"%nExamples:", "  slipway team remove shop", "  slipway team remove shop --wipe --yes"})
@@ -45,11 +47,13 @@ final class TeamRemove extends ApiCommand {
                     () -> "Delete the team " + name + " with its secrets and the data in its volumes?",
                     "nothing was deleted");
         }
-        client().teams().remove(name, wipe);
+        List<String> stays = client().teams().removeAndReport(name, wipe);
         if (json()) {
-            terminal().json(Json.object().with("name", name).with("removed", true));
+            terminal()
+                    .json(Json.object().with("name", name).with("removed", true).with("stays", Json.texts(stays)));
         } else {
             terminal().line("Removed the team " + name + ".");
+            stays.forEach(terminal()::note);
         }
     }
 }

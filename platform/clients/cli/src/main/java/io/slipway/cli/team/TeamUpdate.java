@@ -11,14 +11,22 @@ import picocli.CommandLine.Option;
 /** Changes a team. */
 @Command(
         name = "update",
-        description = "Changes the members, quota and names of a team. What is not given stays.",
+        description = {
+            "Changes the members, quota, pool and names of a team. What is not given stays.",
+            "Owners can change its description, members, groups and CI accounts. The rest is for admins."
+        },
         footer = {
             "%nExamples:",
             "  slipway team update shop --viewer eve --cpus 12 --vip /cart",
+            "  slipway team update shop --owner ann --receiver-host hooks.slack.com",
+            "  slipway team update shop --account deploy",
+            "  slipway team update bank --pool secure --exclusive",
             "  slipway team update shop --remove --developer bob --host old.example.com"
         })
 final class TeamUpdate extends OneTeam {
-    @Option(names = "--remove", description = "Remove the given members, groups and names instead of adding them.")
+    @Option(
+            names = "--remove",
+            description = "Remove the given members, groups, CI accounts and names instead of adding them.")
     private boolean remove;
 
     @Mixin

@@ -1,6 +1,7 @@
 package io.slipway.access.audit;
 
 import io.slipway.access.permissions.Identity;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.RequestIds;
 import io.slipway.http.paths.Match;
@@ -61,16 +62,16 @@ public final class Audit {
     /**
      * Writes a line for a completed request.
      *
-     * @param who the name of the caller
      * @param token the id of the caller's token; empty if there was none
      */
-    public void call(HttpRequest request, String targets, String who, Identity.Kind kind, String token, int status) {
-        List<String> fields = fields(who, request);
-        fields.addAll(List.of("account", kind.name().toLowerCase(java.util.Locale.ROOT)));
+    public void call(HttpRequest request, String targets, Identity who, String token, int status) {
+        List<String> fields = fields(who.name(), request);
+        fields.addAll(List.of("account", who.kind().name().toLowerCase(java.util.Locale.ROOT)));
         add(fields, "token", token);
         fields.addAll(List.of("method", request.method(), "path", clean(request.path())));
         add(fields, "query", query(request.query().values()));
         add(fields, "concerns", targets);
+        add(fields, "team", targets.startsWith("/") ? "" : onlyTeam(who));
         Command.of(request).ifPresent(command -> {
             add(fields, "concerns", clean(command.target()));
             add(fields, "program", clean(command.program()));
@@ -133,5 +134,14 @@ public final class Audit {
     /** Limits the length of values that clients choose. */
     private static String clean(String text) {
         return text.length() <= 500 ? text : text.substring(0, 500) + "...";
+    }
+
+    /** Requests for packages, releases and tokens name no path. They count for the caller's only team. */
+    private static String onlyTeam(Identity who) {
+        List<String> teams = who.grants().stream()
+                .map(grant -> TeamsView.topLevel(grant.path()))
+                .distinct()
+                .toList();
+        return teams.size() == 1 ? teams.get(0) : "";
     }
 }

@@ -14,12 +14,13 @@ import java.util.stream.Collectors;
  *
  * @param last at most so many, the newest
  * @param until exclusive, so that the time of the first line leads to the page before
+ * @param teams only lines about these teams, each from its time on; empty for all lines
  */
-record AuditQuery(int last, String who, String outcome, Instant since, Instant until) {
+record AuditQuery(int last, String who, String outcome, Instant since, Instant until, Map<String, Instant> teams) {
     private static final int LAST_MAX = 1000;
 
     /** @throws IllegalArgumentException with the parameter that is wrong */
-    static AuditQuery of(Query query) {
+    static AuditQuery of(Query query, Map<String, Instant> teams) {
         String last = query.first("last").orElse("100");
         if (!last.matches("[1-9]\\d{0,5}")) {
             throw new IllegalArgumentException("last=" + last + ": expected a whole number from 1 to " + LAST_MAX);
@@ -33,7 +34,8 @@ record AuditQuery(int last, String who, String outcome, Instant since, Instant u
                 query.first("who").orElse(""),
                 outcome,
                 time(query, "since").orElse(Instant.MIN),
-                time(query, "until").orElse(Instant.MAX));
+                time(query, "until").orElse(Instant.MAX),
+                teams);
     }
 
     private static Optional<Instant> time(Query query, String name) {
@@ -49,7 +51,9 @@ record AuditQuery(int last, String who, String outcome, Instant since, Instant u
         return (who.isEmpty() || who.equals(line.field("who")))
                 && (outcome.isEmpty() || outcome.equals(line.field("outcome")))
                 && !line.time().isBefore(since)
-                && line.time().isBefore(until);
+                && line.time().isBefore(until)
+                && (teams.isEmpty()
+                        || line.teams().anyMatch(team -> line.time().isAfter(teams.getOrDefault(team, Instant.MAX))));
     }
 
     /** The newest of these lines, oldest first. Failed logins displace at most half of the others. */

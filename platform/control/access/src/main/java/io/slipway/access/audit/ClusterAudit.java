@@ -1,6 +1,7 @@
 package io.slipway.access.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.events.EventFile;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -98,8 +100,8 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
     }
 
     /** Serves the paths below {@code /system/v1/audit}. */
-    public HttpHandler api() {
-        return AuditApi.ROUTES.router(new AuditApi(this));
+    public HttpHandler api(Supplier<TeamsView> teams) {
+        return AuditApi.ROUTES.router(new AuditApi(this, teams));
     }
 
     private void tick() {

@@ -1,5 +1,6 @@
 package io.slipway.access.enforcement;
 
+import io.slipway.access.disk.DiskQuotas;
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Requester;
@@ -39,6 +40,7 @@ public final class Enforcement {
     private final Policies policies;
     private final Teams teams;
     private final NameGuard names;
+    private final DiskQuotas disks;
     private final Supplier<CompletableFuture<Inventory>> inventory;
     private final ComponentContext context;
 
@@ -48,11 +50,13 @@ public final class Enforcement {
             Policies policies,
             Teams teams,
             NameGuard names,
+            DiskQuotas disks,
             Supplier<CompletableFuture<Inventory>> inventory) {
         this.context = context;
         this.policies = policies;
         this.teams = teams;
         this.names = names;
+        this.disks = disks;
         this.inventory = inventory;
         context.metrics().declare(METERS);
         context.metrics().gauge("policy.enforced", () -> policies.state().enforces() ? 1 : 0);
@@ -107,6 +111,7 @@ public final class Enforcement {
                 requester,
                 this::judge,
                 names,
+                disks,
                 kind -> context.metrics().count("policy.refused", "kind", kind));
     }
 

@@ -4,9 +4,11 @@ import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Owners;
 import io.slipway.access.policy.Permit;
 import io.slipway.access.policy.Policies;
+import io.slipway.access.policy.PolicyState;
 import io.slipway.access.policy.Power;
 import io.slipway.access.policy.TaskWishes;
 import io.slipway.access.policy.Wish;
+import io.slipway.access.teams.Team;
 import io.slipway.access.teams.Teams;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.access.teams.UnixUser;
@@ -15,10 +17,15 @@ import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.LaunchGuard;
+import io.slipway.mesosapi.Pools;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.Unauthorized;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Judges every task in the master, and says as whom it runs. Thread-safe. */
 public final class LaunchPolicy implements LaunchGuard {
@@ -27,6 +34,10 @@ public final class LaunchPolicy implements LaunchGuard {
 
     private final Policies policies;
     private final Teams teams;
+    private volatile Known known = new Known(new Judge(PolicyState.EMPTY, TeamsView.EMPTY), Pools.NONE);
+
+    /** The pools, and what they were derived from. */
+    private record Known(Judge source, Pools pools) {}
 
     public LaunchPolicy(Policies policies, Teams teams) {
         this.policies = policies;
@@ -35,7 +46,7 @@ public final class LaunchPolicy implements LaunchGuard {
 
     @Override
     public Optional<Confinement> admit(FrameworkInfo framework, List<TaskInfo> tasks) {
-        if (!policies.isCurrent()) {
+        if (!policies.isCurrent() || !teams.isCurrent()) {
             throw Unauthorized.forNow("this master has not read all policies yet; launch the task again");
         }
         FrameworkPaths.scope(framework).ifPresent(scope -> tasks.forEach(task -> checkWithin(scope, task)));
@@ -132,5 +143,40 @@ public final class LaunchPolicy implements LaunchGuard {
         return !judge.policies().enforces()
                 || judge.refused(new Workload(path, "task", FrameworkPaths.origin(framework), List.of(wish)))
                         .isEmpty();
+    }
+
+    @Override
+    public Pools pools() {
+        Judge present = new Judge(policies.state(), teams.view());
+        Known last = known;
+        Known next = new Known(present, last.source().equals(present) ? last.pools() : poolsOf(present));
+        known = next;
+        return next.pools();
+    }
+
+    private static Pools poolsOf(Judge judge) {
+        Map<String, String> bound = new HashMap<>();
+        Set<String> exclusive = new HashSet<>();
+        for (Team team : judge.teams().all()) {
+            team.pool().ifPresent(pool -> bound.put(team.name(), pool.name()));
+            team.pool().filter(Team.Pool::exclusive).ifPresent(pool -> exclusive.add(pool.name()));
+        }
+        if (bound.isEmpty()) {
+            return Pools.NONE;
+        }
+        Set<String> tenants = new HashSet<>(judge.teams().teams().keySet());
+        judge.policies().policies().keySet().stream()
+                .filter(judge::confines)
+                .map(TeamsView::topLevel)
+                .forEach(tenants::add);
+        return new Pools(bound, exclusive, tenants);
+    }
+
+    @Override
+    public String teamOf(FrameworkInfo framework, String role) {
+        return teams.view()
+                .of(FrameworkPaths.of(framework))
+                .map(Team::name)
+                .orElseGet(() -> LaunchGuard.super.teamOf(framework, role));
     }
 }

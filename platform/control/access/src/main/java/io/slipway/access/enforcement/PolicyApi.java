@@ -8,6 +8,7 @@ import io.slipway.access.policy.Permit;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.policy.Rule;
 import io.slipway.access.teams.UnixUser;
+import io.slipway.access.users.AuthError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -149,6 +150,8 @@ public final class PolicyApi {
     public static HttpResponse failure(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof ApiError error) {
+            return HttpResponse.message(error.status(), String.valueOf(error.getMessage()));
+        } else if (cause instanceof AuthError error) {
             return HttpResponse.message(error.status(), String.valueOf(error.getMessage()));
         } else if (cause instanceof JsonException) {
             return HttpResponse.message(400, "the body is not valid: " + cause.getMessage());

@@ -1,5 +1,6 @@
 package io.slipway.access.enforcement;
 
+import io.slipway.access.disk.DiskQuotas;
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Owners;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,9 @@ final class PolicyReview implements ChangeReview, CallerRights {
     private final Supplier<Judge> judges;
     private final Consumer<String> onRefusal;
     private final NameGuard names;
+    private final DiskQuotas disks;
     private volatile List<String> warnings = List.of();
+    private volatile List<String> diskWarnings = List.of();
     private final Set<Workload> unprepared = ConcurrentHashMap.newKeySet();
 
     /** @param onRefusal gets the kind of each workload that is refused */
@@ -52,8 +56,10 @@ final class PolicyReview implements ChangeReview, CallerRights {
             Requester requester,
             Supplier<Judge> judges,
             NameGuard names,
+            DiskQuotas disks,
             Consumer<String> onRefusal) {
         this.names = names;
+        this.disks = disks;
         this.permissions = permissions;
         this.requester = requester;
         this.judges = judges;
@@ -62,7 +68,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
 
     /** For the answer, if the change is made. */
     List<String> warnings() {
-        return warnings;
+        return Stream.concat(warnings.stream(), diskWarnings.stream()).toList();
     }
 
     private void checkNames(Group before, Group after) {
@@ -88,7 +94,21 @@ final class PolicyReview implements ChangeReview, CallerRights {
         checkAdmitted(before, after);
     }
 
+    @Override
+    public void checkNewVolume(PathId group) {
+        checkDisk(disks.objectionsToVolume(group));
+    }
+
+    /** Operators set quotas, so they are only warned. */
+    private void checkDisk(List<String> objections) {
+        if (!objections.isEmpty() && !requester.identity().mayOperate()) {
+            throw new ApiError(403, String.join("\n", objections));
+        }
+        diskWarnings = objections;
+    }
+
     private void checkQuota(Group before, Group after) {
+        checkDisk(disks.objections(before, after));
         if (!requester.identity().mayOperate()) {
             eachChange(before, after, new OutsideQuota(judges.get().teams())::check);
         }
@@ -112,6 +132,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     @Override
     public void checkJob(Group before, Group after) {
         permissions.checkJob(before, after);
+        checkDisk(disks.objections(before, after));
         if (judges.get().policies().enforces() && !requester.identity().mayOperate()) {
             names.checkJob(before, after);
         }

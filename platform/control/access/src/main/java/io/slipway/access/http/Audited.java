@@ -18,13 +18,7 @@ public record Audited(Callers callers, Audit audit, HttpHandler inside) implemen
         return inside.handle(request).whenComplete((response, failure) -> {
             int status = response == null ? 500 : response.status();
             if (caller instanceof Caller.Known known) {
-                audit.call(
-                        request,
-                        targets,
-                        known.identity().name(),
-                        known.identity().kind(),
-                        known.token(),
-                        status);
+                audit.call(request, targets, known.identity(), known.token(), status);
             }
         });
     }

@@ -235,13 +235,7 @@ public final class Gate implements HttpHandler {
     private CompletionStage<HttpResponse> refuse(HttpRequest request, Caller.Known known, int status, String why) {
         metrics.count("auth.refused", "status", String.valueOf(status));
         if (audit.concerns(request)) {
-            audit.call(
-                    request,
-                    audit.targets(request),
-                    known.identity().name(),
-                    known.identity().kind(),
-                    known.token(),
-                    status);
+            audit.call(request, audit.targets(request), known.identity(), known.token(), status);
         }
         return CompletableFuture.completedStage(HttpResponse.message(status, why));
     }

@@ -8,6 +8,7 @@ import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.AuthError;
+import io.slipway.access.users.CiAccounts;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.SigningKey;
 import io.slipway.access.users.User;
@@ -66,11 +67,21 @@ final class TokensApi {
                     .returns(201, KeyRow.class)
                     .by((api, request, path) ->
                             Bodies.guarded(() -> api.directory.rotate().thenApply(key -> Bodies.json(201, key(key))))),
-            Route.of("listTokens", "GET", TOKENS, Need.LOGIN, "Lists API tokens; those of others only for admins.")
+            Route.of(
+                            "listTokens",
+                            "GET",
+                            TOKENS,
+                            Need.LOGIN,
+                            "Lists API tokens; admins see those of all, owners also those of CI accounts.")
                     .query(Parameter.text("uid", "Those of this user."), Parameter.flag("all", "Those of all users."))
                     .returns(200, TokenList.class)
                     .by((api, request, path) -> api.asUser(request, caller -> api.list(request, caller))),
-            Route.of("createToken", "POST", TOKENS, Need.LOGIN, "Creates an API token; only admins can for others.")
+            Route.of(
+                            "createToken",
+                            "POST",
+                            TOKENS,
+                            Need.LOGIN,
+                            "Creates an API token: admins for anybody, owners also for CI accounts.")
                     .reads(NewToken.class)
                     .returns(201, TokenRow.class)
                     .by((api, request, path) -> api.asUser(request, caller -> api.create(request, caller))),
@@ -79,7 +90,7 @@ final class TokensApi {
                             "DELETE",
                             TOKENS + "/{id}",
                             Need.LOGIN,
-                            "Revokes a token; only admins can for others.")
+                            "Revokes a token: admins any, owners also those of CI accounts.")
                     .returns(204)
                     .by((api, request, path) -> api.asUser(request, caller -> api.revoke(caller, path.get("id")))));
 
@@ -191,7 +202,7 @@ final class TokensApi {
     private CompletableFuture<HttpResponse> list(HttpRequest request, Caller.Known caller) {
         String uid = request.query().first("uid").orElse(caller.identity().name());
         boolean all = request.query().flag("all", false);
-        if ((all || !uid.equals(caller.identity().name())) && !caller.identity().mayAdminister()) {
+        if ((all || !manages(caller, uid)) && !caller.identity().mayAdminister()) {
             throw forbidden("tokens of others are for admins");
         }
         List<TokenRow> rows = directory.accounts().tokens().stream()
@@ -210,7 +221,7 @@ final class TokensApi {
             throw forbidden(
                     "an API token cannot create other tokens, because revoking it would not revoke them; log in first");
         }
-        if (!uid.equals(caller.identity().name()) && !caller.identity().mayAdminister()) {
+        if (!manages(caller, uid) && !caller.identity().mayAdminister()) {
             throw forbidden("tokens for others are for admins");
         }
         if (name.isEmpty() || name.length() > NAME_MAX) {
@@ -221,6 +232,12 @@ final class TokensApi {
                 .issue(uid, name, life)
                 .thenApply(issued ->
                         Bodies.json(201, token(issued.token(), sessions.text(issued.token(), issued.key()))));
+    }
+
+    /** Returns whether the account is the caller's own, or a CI account of a team that the caller owns. */
+    private static boolean manages(Caller.Known caller, String uid) {
+        return uid.equals(caller.identity().name())
+                || CiAccounts.teamOf(uid).filter(caller.identity()::mayManage).isPresent();
     }
 
     private static Duration span(String text) {
@@ -243,8 +260,7 @@ final class TokensApi {
     /** Admins can revoke any token, including those from logins, whose ids are in the audit log. */
     private CompletableFuture<HttpResponse> revoke(Caller.Known caller, String id) {
         Optional<ApiToken> known = directory.accounts().token(id);
-        boolean own = known.filter(token -> token.uid().equals(caller.identity().name()))
-                .isPresent();
+        boolean own = known.filter(token -> manages(caller, token.uid())).isPresent();
         if (!own && !caller.identity().mayAdminister()) {
             throw new AuthError(404, AuthError.Code.ERR_UNKNOWN_TOKEN, "you have no token '" + id + "'");
         }

@@ -173,8 +173,8 @@ final class UsersApi {
 
     static Grant grant(String role, String path) {
         Role known = Role.of(role)
-                .orElseThrow(
-                        () -> AuthError.invalid("role '" + role + "': expected admin, operator, developer or viewer"));
+                .orElseThrow(() -> AuthError.invalid(
+                        "role '" + role + "': expected admin, operator, developer or viewer, or owner"));
         try {
             return new Grant(known, PathId.parse(path));
         } catch (IllegalArgumentException e) {
@@ -190,7 +190,7 @@ final class UsersApi {
                 user.isService(),
                 user.remote().isPresent() ? "oidc" : "internal",
                 user.remote().isPresent() ? "sso" : "",
-                user.isService() ? user.publicKey() : null,
+                user.publicKey().isEmpty() ? null : user.publicKey(),
                 grants(user.grants()),
                 origin(user));
     }

@@ -97,7 +97,7 @@ public final class Login {
                 address,
                 () -> accounts.get()
                         .user(uid)
-                        .filter(User::isService)
+                        .filter(user -> !user.publicKey().isEmpty())
                         .filter(user -> Tokens.isOf(uid, user.publicKey(), token))
                         .map(user -> checkExpiry(user, token, address)));
     }

@@ -16,6 +16,10 @@ public record Grant(Role role, PathId path) implements Comparable<Grant> {
                 || path.segments().contains(".")) {
             throw new IllegalArgumentException("path '" + path + "': expected an absolute one such as /team");
         }
+        if (role == Role.OWNER && path.segments().size() != 1) {
+            throw new IllegalArgumentException(
+                    "role owner is for a team: expected a top-level path such as /shop, got '" + path + "'");
+        }
         if (role.isForWholeCluster() && !path.isRoot()) {
             throw new IllegalArgumentException(
                     "role " + role.word() + " is for the whole cluster: expected path '/', got '" + path + "'");

@@ -4,13 +4,14 @@ import io.slipway.marathonapi.PathId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An authenticated caller with its permissions.
  *
  * @param name for the audit log: the id of a user, or the name of a node or task
  * @param kind the kind of caller
- * @param grants the roles of the caller
+ * @param grants the roles of the caller; an owner also gets that of a developer
  */
 public record Identity(String name, Kind kind, List<Grant> grants) {
     private static final String TASK = "task ";
@@ -28,7 +29,12 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
     }
 
     public Identity {
-        grants = List.copyOf(grants);
+        grants = grants.stream()
+                .flatMap(grant -> grant.role() == Role.OWNER
+                        ? Stream.of(new Grant(Role.DEVELOPER, grant.path()), grant)
+                        : Stream.of(grant))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -72,6 +78,19 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
     /** Whether the caller can change everything in the cluster but users, keys, the audit log and backups. */
     public boolean mayOperate() {
         return has(Role.ADMIN) || has(Role.OPERATOR);
+    }
+
+    /** The names of the teams of which the caller is an owner. */
+    public List<String> ownedTeams() {
+        return grants.stream()
+                .filter(grant -> grant.role() == Role.OWNER)
+                .map(grant -> grant.path().name())
+                .toList();
+    }
+
+    /** Whether the caller can change the members and CI accounts of a team. */
+    public boolean mayManage(String team) {
+        return mayAdminister() || ownedTeams().contains(team);
     }
 
     /** Whether the caller can read the state of the cluster. */

@@ -1,5 +1,6 @@
 package io.slipway.access.permissions;
 
+import io.slipway.runtime.format.Since;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +14,10 @@ public enum Role {
     /** Can change apps, groups and packages below a path, and read the state of the cluster. */
     DEVELOPER(false),
     /** Can read the state of the cluster, and the files of the tasks of apps below a path. */
-    VIEWER(false);
+    VIEWER(false),
+    /** A developer of a team who also manages its members, CI accounts and receivers, and reads its audit lines. */
+    @Since(level = 3, feature = "an owner of a team")
+    OWNER(false);
 
     private final boolean wholeCluster;
 

@@ -47,6 +47,8 @@ public record Verdict(int status, String why) {
             case DEVELOP -> needs(who.mayDevelop(), who, need);
             case OPERATE -> needs(who.mayOperate(), who, need);
             case ADMINISTER -> needs(who.mayAdminister(), who, need);
+            case OWN -> needs(who.mayAdminister() || !who.ownedTeams().isEmpty(), who, need);
+            case OWN_OR_OPERATE -> needs(who.mayOperate() || !who.ownedTeams().isEmpty(), who, need);
             case NODE -> needs(who.kind() == Identity.Kind.NODE || who.mayOperate(), who, need);
             case BALANCER -> needs(isBalancer(who), who, need);
             case CALL -> needs(who.mayOperate() || (who.mayView() && reads(match.request())), who, need);

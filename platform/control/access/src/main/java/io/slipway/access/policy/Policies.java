@@ -36,7 +36,8 @@ public final class Policies {
      * Joins the log, which must not have been started yet.
      *
      * @param logins without them no policy has an effect
-     * @param founding whether this master leads a log that was empty; such a cluster enforces from the start
+     * @param founding whether this master leads a log that was empty; such a cluster enforces policies and hides
+     *     definitions from the start
      */
     public static Policies start(
             ComponentContext context, ReplicatedLog log, boolean logins, BooleanSupplier founding) {
@@ -66,7 +67,7 @@ public final class Policies {
         public void leading(PolicyCore present) {
             if (logins && founding.getAsBoolean()) {
                 var unused = shell.submitNow((empty, now) ->
-                        new Decision<>(List.of(new PolicyRecord.Switched(true, false)), List.of(), true));
+                        new Decision<>(List.of(new PolicyRecord.Switched(true, true)), List.of(), true));
             } else if (logins && !present.state().enforces()) {
                 LOG.warn("policies are not enforced, so developers control the agents; see 'slipway policy report'");
             }

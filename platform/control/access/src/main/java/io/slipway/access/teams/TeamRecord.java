@@ -1,5 +1,9 @@
 package io.slipway.access.teams;
 
+import io.slipway.runtime.format.Since;
+import java.time.Instant;
+import java.util.Optional;
+
 /** A change of teams, as written to the log. */
 sealed interface TeamRecord {
     /** A team was created or changed. */
@@ -9,5 +13,9 @@ sealed interface TeamRecord {
     record UserAssigned(String name, UnixUser user) implements TeamRecord {}
 
     /** A team was removed, and its Unix user is never used again. */
-    record Removed(String name) implements TeamRecord {}
+    record Removed(
+            String name,
+
+            @Since(level = 3, feature = "closing the past of a removed team")
+            Optional<Instant> at) implements TeamRecord {}
 }

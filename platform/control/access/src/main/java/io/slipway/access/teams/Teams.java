@@ -3,11 +3,13 @@ package io.slipway.access.teams;
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
+import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,9 +20,11 @@ public final class Teams {
     public static final JsonCodec JSON = TeamsCore.JSON;
 
     private static final Logger LOG = LoggerFactory.getLogger(Teams.class);
+    private static final int LEVEL = 3;
 
     private final TeamsCore core = new TeamsCore();
     private final Shell<TeamsCore, TeamRecord, Void> shell;
+    private volatile boolean leads;
 
     private Teams(EventLoop loop, ReplicatedLog log) {
         this.shell = new Shell<>(loop, log, "teams", core, effect -> {}, new Leadership());
@@ -61,17 +65,36 @@ public final class Teams {
 
     /** Forgets a team and what others share with it, and retires its Unix user. */
     public CompletableFuture<String> remove(String name) {
-        return shell.submit((state, now) -> state.remove(name));
+        return shell.submit((state, now) -> state.remove(name, Optional.of(now).filter(any -> isFinalized())));
     }
 
-    private static final class Leadership implements Shell.LeadershipListener<TeamsCore> {
+    /** Returns whether the log has the format level of owners, pools and the times of removals. */
+    public boolean isFinalized() {
+        return shell.formatLevel() >= LEVEL;
+    }
+
+    /** @throws FormatLevelException unless the log {@link #isFinalized} */
+    public void requireFinalized(String feature) {
+        if (!isFinalized()) {
+            throw new FormatLevelException(feature, LEVEL, shell.formatLevel());
+        }
+    }
+
+    /** Returns whether the {@link #view} is that of the whole log. Other components may lead a moment earlier. */
+    public boolean isCurrent() {
+        return leads;
+    }
+
+    private final class Leadership implements Shell.LeadershipListener<TeamsCore> {
         @Override
         public void leading(TeamsCore state) {
+            leads = true;
             LOG.debug("teams can be changed here");
         }
 
         @Override
         public void following() {
+            leads = false;
             LOG.debug("teams are changed by the leader");
         }
 

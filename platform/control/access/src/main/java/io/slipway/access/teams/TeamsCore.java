@@ -1,5 +1,6 @@
 package io.slipway.access.teams;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.permissions.Role;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
@@ -11,9 +12,11 @@ import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.format.Since;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,7 +32,7 @@ final class TeamsCore implements Core<TeamRecord> {
                     Role::word,
                     word -> Role.of(word)
                             .orElseThrow(() -> new IllegalArgumentException(
-                                    "role '" + word + "': expected developer or viewer"))));
+                                    "role '" + word + "': expected owner, developer or viewer"))));
 
     private static final StoredCodec CODEC = new StoredCodec(JSON, "the teams", "version")
             .with("put", TeamRecord.Put.class)
@@ -37,7 +40,12 @@ final class TeamsCore implements Core<TeamRecord> {
             .with("removed", TeamRecord.Removed.class)
             .with("", Snapshot.class);
 
-    private record Snapshot(Map<String, Team> teams, Map<String, UnixUser> users, List<String> removed, int nextUid) {}
+    private record Snapshot(
+            Map<String, Team> teams,
+            Map<String, UnixUser> users,
+            List<String> removed,
+            int nextUid,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Instant> removals) {}
 
     private final Set<String> removed = new TreeSet<>();
     private volatile TeamsView view = TeamsView.EMPTY;
@@ -72,16 +80,15 @@ final class TeamsCore implements Core<TeamRecord> {
     }
 
     /** Also ends what other teams share with it. */
-    Decision<TeamRecord, Void, String> remove(String name) {
+    Decision<TeamRecord, Void, String> remove(String name, Optional<Instant> at) {
         List<TeamRecord> records = new ArrayList<>();
         for (Team other : view.all()) {
             List<Team.Reserved> names = other.names().stream()
                     .map(one -> one.without(List.of(name)))
                     .toList();
-            records.addAll(put(new Team(other.name(), other.description(), other.groups(), names))
-                    .records());
+            records.addAll(put(other.with(other.groups(), names)).records());
         }
-        records.add(new TeamRecord.Removed(name));
+        records.add(new TeamRecord.Removed(name, at));
         return new Decision<>(records, List.of(), name);
     }
 
@@ -89,13 +96,16 @@ final class TeamsCore implements Core<TeamRecord> {
     public void apply(TeamRecord record) {
         TeamsView old = view;
         if (record instanceof TeamRecord.Put put) {
-            view = new TeamsView(old.teams().with(put.team().name(), put.team()), old.users());
+            view = new TeamsView(old.teams().with(put.team().name(), put.team()), old.users(), old.removals());
         } else if (record instanceof TeamRecord.UserAssigned assigned) {
             nextUid = assigned.user().uid() + 1;
-            view = new TeamsView(old.teams(), old.users().with(assigned.name(), assigned.user()));
+            view = new TeamsView(old.teams(), old.users().with(assigned.name(), assigned.user()), old.removals());
         } else if (record instanceof TeamRecord.Removed gone) {
             removed.add(gone.name());
-            view = new TeamsView(old.teams().without(gone.name()), old.users().without(gone.name()));
+            view = new TeamsView(
+                    old.teams().without(gone.name()),
+                    old.users().without(gone.name()),
+                    gone.at().map(at -> old.removals().with(gone.name(), at)).orElse(old.removals()));
         } else {
             throw new IllegalStateException("unknown record " + record);
         }
@@ -113,17 +123,20 @@ final class TeamsCore implements Core<TeamRecord> {
 
     @Override
     public byte[] snapshot() {
-        return CODEC.encode(new Snapshot(view.teams(), view.users(), List.copyOf(removed), nextUid));
+        return CODEC.encode(new Snapshot(view.teams(), view.users(), List.copyOf(removed), nextUid, view.removals()));
     }
 
     @Override
     public void restore(byte[] bytes) {
         Snapshot snapshot = bytes.length == 0
-                ? new Snapshot(Map.of(), Map.of(), List.of(), UnixUser.FIRST_UID)
+                ? new Snapshot(Map.of(), Map.of(), List.of(), UnixUser.FIRST_UID, Map.of())
                 : CODEC.decode(bytes, Snapshot.class);
         removed.clear();
         removed.addAll(snapshot.removed());
         nextUid = snapshot.nextUid();
-        view = new TeamsView(PersistentMap.copyOf(snapshot.teams()), PersistentMap.copyOf(snapshot.users()));
+        view = new TeamsView(
+                PersistentMap.copyOf(snapshot.teams()),
+                PersistentMap.copyOf(snapshot.users()),
+                PersistentMap.copyOf(snapshot.removals()));
     }
 }

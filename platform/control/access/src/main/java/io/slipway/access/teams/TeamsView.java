@@ -3,6 +3,7 @@ package io.slipway.access.teams;
 import io.slipway.access.permissions.Grant;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.collections.PersistentMap;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +13,24 @@ import java.util.Optional;
  *
  * @param teams by name
  * @param users by top-level name: those of teams, and of other paths whose tasks are confined
+ * @param removals by name, when a team was last removed; what is older does not belong to a later team of that name
  */
-public record TeamsView(PersistentMap<String, Team> teams, PersistentMap<String, UnixUser> users) {
+public record TeamsView(
+        PersistentMap<String, Team> teams,
+        PersistentMap<String, UnixUser> users,
+        PersistentMap<String, Instant> removals) {
     /** A cluster without teams. */
     public static final TeamsView EMPTY = new TeamsView(PersistentMap.of(), PersistentMap.of());
+
+    /** Of a cluster in which no team was removed. */
+    public TeamsView(PersistentMap<String, Team> teams, PersistentMap<String, UnixUser> users) {
+        this(teams, users, PersistentMap.of());
+    }
+
+    /** Returns the earliest of all times if no team of this name was removed. */
+    public Instant lastRemoval(String name) {
+        return removals.getOrDefault(name, Instant.MIN);
+    }
 
     /** The first segment of a path; empty for the root. */
     public static String topLevel(PathId path) {

@@ -3,7 +3,9 @@ package io.slipway.access.teamsetup;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.teams.Team;
+import io.slipway.access.users.CiAccounts;
 import io.slipway.access.users.Directory;
+import io.slipway.access.users.User;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
@@ -30,8 +32,11 @@ record Members(Directory directory, boolean logins) {
         return of(team).stream().map(Membership::name).collect(Collectors.toSet());
     }
 
-    /** @throws ApiError if one of them is no user */
-    void check(List<Team.Member> members) {
+    /**
+     * @param byOwner a further role can break the program behind a service account, so only admins add those
+     * @throws ApiError if one of them is no user, or cannot be added
+     */
+    void check(Team team, List<Team.Member> members, boolean byOwner) {
         for (Team.Member member : members) {
             if (!logins) {
                 throw ApiError.unprocessable("'" + member.name() + "' cannot be a member, because this cluster has no"
@@ -40,6 +45,22 @@ record Members(Directory directory, boolean logins) {
             if (directory.accounts().user(member.name()).isEmpty()) {
                 throw ApiError.unprocessable("there is no user '" + member.name()
                         + "'; add it first: slipway auth user add " + member.name());
+            }
+            if (CiAccounts.teamOf(member.name()).isPresent()) {
+                throw ApiError.unprocessable("'" + member.name()
+                        + "' is a CI account, which only works in its own team; --account adds one");
+            }
+            if (byOwner
+                    && directory
+                            .accounts()
+                            .user(member.name())
+                            .filter(User::isService)
+                            .isPresent()
+                    && !names(team).contains(member.name())) {
+                throw new ApiError(
+                        403,
+                        "only an admin can add the service account '" + member.name()
+                                + "'; --account adds one that belongs to the team");
             }
         }
     }

@@ -3,6 +3,7 @@ package io.slipway.access.teamsetup;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.teams.Team;
 import io.slipway.access.teams.TeamsView;
+import io.slipway.access.users.CiAccounts;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.NetworkName;
 import io.slipway.runtime.text.DnsLabels;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  * What a request adds to a team and removes from it; everything else stays. Applying it again changes nothing.
  *
  * @param limits by the name of a resource; mem and disk in MiB
+ * @param accounts CI accounts, by their names within the team
+ * @param pool empty text for none
  */
 record TeamChange(
         Optional<String> description,
@@ -27,7 +30,15 @@ record TeamChange(
         List<Team.Reserved> names,
         Map<String, Double> limits,
         Map<String, Double> guarantees,
+        List<Team.Member> accounts,
+        List<String> receiverHosts,
+        Optional<String> pool,
+        Optional<Boolean> exclusive,
+        Optional<Boolean> countsDisk,
         Optional<Removal> remove) {
+    private static final Pattern POOL = Pattern.compile("[A-Za-z0-9][\\w.-]{0,62}");
+    private static final Pattern HOST =
+            Pattern.compile("((\\*\\.)?[a-z0-9][a-z0-9.-]{0,252}|\\[[0-9a-f:]{2,39}])(:[1-9]\\d{0,4})?");
     private static final Pattern NAME = Pattern.compile("[a-z0-9]+([.][a-z0-9]+|-+[a-z0-9]+)*");
     private static final int TEXT_MAX = 500;
     private static final int ENTRIES_MAX = 1000;
@@ -41,33 +52,116 @@ record TeamChange(
             List<NetworkName> names,
             List<Team.Reserved> shares,
             List<String> limits,
-            List<String> guarantees) {}
+            List<String> guarantees,
+            List<String> accounts,
+            List<String> receiverHosts) {}
 
     Removal removal() {
-        return remove.orElseGet(() -> new Removal(List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
+        return remove.orElseGet(() ->
+                new Removal(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
     }
 
-    /** @throws ApiError if the result is not valid, or collides with another team */
-    Team applyTo(String name, TeamsView teams) {
+    /** Returns whether it has only the parts that owners may change. */
+    boolean isForOwners() {
+        Removal gone = removal();
+        Removal allowed = new Removal(
+                gone.members(), gone.groups(), List.of(), List.of(), List.of(), List.of(), gone.accounts(), List.of());
+        return equals(new TeamChange(
+                description,
+                members,
+                groups,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                accounts,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                remove.map(any -> allowed)));
+    }
+
+    /** Returns whether it needs the format level of owners and pools. */
+    boolean needsFinalized() {
+        return !accounts.isEmpty()
+                || !receiverHosts.isEmpty()
+                || !pool.orElse("").isEmpty()
+                || countsDisk.orElse(false)
+                || Stream.concat(members.stream(), groups.stream()).anyMatch(one -> one.role() == Role.OWNER);
+    }
+
+    /**
+     * @param countsByDefault whether the real use of a new team's disk counts
+     * @throws ApiError if the result is not valid, or collides with another team
+     */
+    Team applyTo(String name, TeamsView teams, boolean countsByDefault) {
         require(
                 name.length() <= DnsLabels.MAX && NAME.matcher(name).matches(),
                 "team '" + name + "': expected the name of a top-level group, such as shop: up to " + DnsLabels.MAX
                         + " lower-case letters and digits, with - or . between them");
-        Team old = teams.teams().getOrDefault(name, new Team(name, "", List.of(), List.of()));
+        Team old = teams.teams()
+                .getOrDefault(
+                        name, new Team(name, "", List.of(), List.of(), Optional.empty(), List.of(), countsByDefault));
         Map<String, Team.Member> byName = new HashMap<>();
         old.groups().forEach(group -> byName.put(group.name(), group));
         removal().groups().forEach(byName::remove);
         groups.forEach(group -> byName.put(group.name(), group));
         checkMembers(members);
         checkMembers(groups);
+        checkMembers(accounts);
+        accounts.forEach(TeamChange::checkAccount);
         names.forEach(one -> checkName(one, name, teams));
-        Team team =
-                new Team(name, description.orElse(old.description()), List.copyOf(byName.values()), namesAfter(old));
+        Team team = new Team(
+                name,
+                description.orElse(old.description()),
+                List.copyOf(byName.values()),
+                namesAfter(old),
+                poolAfter(old),
+                hostsAfter(old),
+                countsDisk.orElse(old.countsDisk()));
         require(team.description().length() <= TEXT_MAX, "description: expected at most " + TEXT_MAX + " characters");
         require(
-                team.groups().size() + team.names().size() <= ENTRIES_MAX,
+                team.groups().size()
+                                + team.names().size()
+                                + team.receiverHosts().size()
+                        <= ENTRIES_MAX,
                 "a team can have " + ENTRIES_MAX + " groups and names; reserve hosts with a wildcard");
         return team;
+    }
+
+    private static void checkAccount(Team.Member account) {
+        require(
+                account.name().length() <= DnsLabels.MAX
+                        && NAME.matcher(account.name()).matches(),
+                "CI account '" + account.name()
+                        + "': expected a name of lower-case letters and digits, such as deploy");
+        require(account.role() != Role.OWNER, "a CI account cannot be an owner; expected developer or viewer");
+    }
+
+    /** Another pool is only exclusive on request, because other teams may work there. */
+    private Optional<Team.Pool> poolAfter(Team old) {
+        String name = pool.or(() -> old.pool().map(Team.Pool::name)).orElse("");
+        if (name.isEmpty()) {
+            require(!exclusive.orElse(false), "only a pool can be exclusive; name one with --pool");
+            return Optional.empty();
+        }
+        require(
+                POOL.matcher(name).matches(),
+                "pool '" + name + "': expected the value of the agents' attribute pool, such as fast");
+        return Optional.of(new Team.Pool(
+                name, exclusive.orElse(old.pool().equals(Optional.of(new Team.Pool(name, true))))));
+    }
+
+    private List<String> hostsAfter(Team old) {
+        receiverHosts.forEach(host -> require(
+                HOST.matcher(host).matches(),
+                "host for receivers '" + host + "': expected one in lower case without a path,"
+                        + " such as hooks.slack.com, *.example.com or 10.0.0.9:9093"));
+        return Stream.concat(
+                        old.receiverHosts().stream()
+                                .filter(host -> !removal().receiverHosts().contains(host)),
+                        receiverHosts.stream())
+                .toList();
     }
 
     private List<Team.Reserved> namesAfter(Team old) {
@@ -95,7 +189,7 @@ record TeamChange(
                     "the name of a member or group: expected 1 to " + TEXT_MAX + " characters");
             require(
                     roles.computeIfAbsent(member.name(), any -> member.role()) == member.role(),
-                    "'" + member.name() + "' is given as developer and as viewer; choose one");
+                    "'" + member.name() + "' is given with two roles; choose one");
         }
     }
 
@@ -132,6 +226,12 @@ record TeamChange(
                         gone.members().stream()
                                 .filter(one -> !users.contains(one))
                                 .map(one -> "the member '" + one + "'"),
+                        gone.accounts().stream()
+                                .filter(one -> !users.contains(CiAccounts.uid(team.name(), one)))
+                                .map(one -> "the CI account '" + one + "'"),
+                        gone.receiverHosts().stream()
+                                .filter(one -> !team.receiverHosts().contains(one))
+                                .map(one -> "the host '" + one + "' for receivers"),
                         gone.groups().stream()
                                 .filter(one -> team.groups().stream()
                                         .noneMatch(group -> group.name().equals(one)))

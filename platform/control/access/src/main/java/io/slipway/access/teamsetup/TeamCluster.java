@@ -1,5 +1,6 @@
 package io.slipway.access.teamsetup;
 
+import io.slipway.access.disk.DiskUse;
 import io.slipway.access.teams.Team;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
@@ -31,13 +32,15 @@ public interface TeamCluster {
      * @param volumes the apps and pods with persistent volumes, also deleted ones
      * @param quotas by role
      * @param active by role, in words: its tasks, and the frameworks and volumes that the schedulers do not know
+     * @param sites by the name of a team, all nodes with what it has there
      */
     record Inventory(
             Group root,
             List<PathId> jobs,
             List<PathId> volumes,
             Function<String, Quota> quotas,
-            Function<String, List<String>> active) {
+            Function<String, List<String>> active,
+            Function<String, List<Site>> sites) {
         List<RunSpec> specs(Team team) {
             return root.group(team.path()).stream().flatMap(Group::allRunSpecs).toList();
         }
@@ -47,7 +50,20 @@ public interface TeamCluster {
         }
     }
 
+    /**
+     * A node as one team sees it.
+     *
+     * @param pool empty if it is in none
+     * @param tasks the workloads of the team that run there
+     * @param volumes the workloads and groups of the team that have data there
+     * @param others the top-level names of all other tasks there, without those that run on every node
+     */
+    record Site(String host, String pool, List<PathId> tasks, List<PathId> volumes, List<String> others) {}
+
     CompletableFuture<Inventory> inventory();
+
+    /** Returns the last measurement of a team's volumes; empty if it has no limit for disk. */
+    Optional<DiskUse> disk(String team);
 
     /** All groups; empty unless this master leads. */
     Optional<Group> groups();

@@ -20,6 +20,7 @@ import java.util.function.Function;
 public record TeamParts(
         Teams teams,
         TeamCluster cluster,
+        TeamRemains remains,
         Directory users,
         boolean logins,
         Secrets secrets,

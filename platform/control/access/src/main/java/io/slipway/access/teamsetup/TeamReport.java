@@ -1,6 +1,7 @@
 package io.slipway.access.teamsetup;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.slipway.access.disk.DiskUse;
 import io.slipway.access.names.NameConflict;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.teams.Team;
@@ -39,7 +40,18 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     /** @param usedBy the apps and pods of this team that have it */
     record Name(NetworkName name, Optional<String> reservedFor, List<String> sharedWith, List<PathId> usedBy) {}
 
-    /** @param members and {@code groups} are null for readers outside the team */
+    /**
+     * The disk of a team that has a limit for it, in MiB.
+     *
+     * @param used what its volumes hold
+     * @param counted see {@link DiskUse#counted}
+     */
+    record MeasuredDisk(long used, long counted) {}
+
+    /**
+     * @param members and {@code groups} and {@code receiverHosts} are null for readers outside the team
+     * @param accounts null for readers who do not manage it
+     */
     record Details(
             @JsonUnwrapped Summary summary,
             @Nullable List<Members.Membership> members,
@@ -48,7 +60,12 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
             boolean enforced,
             List<String> policy,
             List<Name> names,
-            List<String> notes) {}
+            List<String> notes,
+            @Nullable List<TeamAccounts.CiAccount> accounts,
+            @Nullable List<String> receiverHosts,
+            Optional<PoolReport.NodePool> pool,
+            boolean countsDisk,
+            Optional<MeasuredDisk> disk) {}
 
     Summary summary(Team team) {
         List<RunSpec> specs = present.specs(team);
@@ -59,12 +76,38 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                 team.path(),
                 team.name(),
                 parts.teams().view().unixUser(team.path()),
-                present.quotas().apply(team.name()),
+                quota(team),
                 new Workloads(apps, specs.size() - apps, present.jobs(team).size()));
     }
 
+    private Optional<MeasuredDisk> disk(Team team) {
+        return parts.cluster()
+                .disk(team.name())
+                .map(use -> new MeasuredDisk(use.used(), use.counted(present.specs(team))));
+    }
+
+    private TeamCluster.Quota quota(Team team) {
+        TeamCluster.Quota booked = present.quotas().apply(team.name());
+        Map<String, Double> consumed = new TreeMap<>(booked.consumed());
+        disk(team)
+                .filter(any -> team.countsDisk())
+                .ifPresent(disk -> consumed.merge("disk", (double) disk.counted(), Math::max));
+        return new TeamCluster.Quota(booked.limit(), booked.guarantee(), consumed);
+    }
+
+    private Optional<String> diskNote(Team team) {
+        return parts.cluster()
+                .disk(team.name())
+                .filter(use -> use.used() > use.limit())
+                .map(use -> "The team's volumes hold " + use.used() + " MiB, which is above its quota. "
+                        + (team.countsDisk()
+                                ? "Developers get no further volumes; see 'slipway volume list " + team.path() + "'."
+                                : "That has no effect before 'slipway team update " + team.name() + " --count-disk'."));
+    }
+
     /** @param visible whether the reader may know of another team's app */
-    Details details(Team team, boolean member, Predicate<PathId> visible) {
+    Details details(Team team, boolean member, boolean manager, Predicate<PathId> visible) {
+        Optional<PoolReport> pool = PoolReport.of(team, present, parts.teams().view());
         PolicyState policies = parts.policies().state();
         List<RunSpec> specs = present.specs(team);
         List<String> policy = new ArrayList<>();
@@ -73,6 +116,9 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                     + " ('slipway policy show " + team.path() + "')");
             policy.addAll(policies.describe(team.path()));
         }
+        List<String> notes = notes(team, specs, visible);
+        pool.map(PoolReport::notes).ifPresent(notes::addAll);
+        diskNote(team).ifPresent(notes::add);
         return new Details(
                 summary(team),
                 member ? parts.members().of(team) : null,
@@ -81,7 +127,12 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                 policies.enforces(),
                 policy,
                 names(team, specs),
-                notes(team, specs, visible));
+                notes,
+                manager ? new TeamAccounts(parts, team).all() : null,
+                member ? team.receiverHosts() : null,
+                pool.map(PoolReport::summary),
+                team.countsDisk(),
+                disk(team));
     }
 
     /** Without the DNS names that every app has. */
@@ -114,8 +165,8 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     private List<String> notes(Team team, List<RunSpec> specs, Predicate<PathId> visible) {
         List<String> notes = new ArrayList<>();
         if (!parts.logins()) {
-            notes.add("This cluster has no logins, so only the team's role and quota"
-                    + " have an effect. Everybody can change its"
+            notes.add("This cluster has no logins, so only the team's role"
+                    + (team.pool().isPresent() ? ", pool" : "") + " and quota have an effect. Everybody can change its"
                     + " apps and use its secrets and names, and its tasks do not run as its Unix user.");
         } else if (!parts.policies().state().enforces()) {
             notes.add("Policies are not enforced, so the team's tasks do not run as"

@@ -1,15 +1,16 @@
 package io.slipway.access.teamsetup;
 
-import io.slipway.access.policy.Policies;
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
 import io.slipway.access.teams.Team;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.replication.NotLeadingException;
-import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.component.ComponentContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,35 +27,33 @@ final class TeamSetup {
 
     private final TeamParts parts;
     private final TeamCluster cluster;
-    private final EventLog events;
+    private final ComponentContext context;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
-    /** @param warnings about parts of the request that had no effect */
+    /** @param warnings about parts of the request that had no effect, and about members who have left */
     record Result(boolean created, List<String> warnings) {}
 
-    TeamSetup(TeamParts parts, EventLog events) {
+    TeamSetup(TeamParts parts, ComponentContext context) {
         this.parts = parts;
         this.cluster = parts.cluster();
-        this.events = events;
+        this.context = context;
     }
 
-    CompletableFuture<Result> apply(String name, TeamChange change, boolean mayCreate, boolean force) {
+    /** @param requester empty without logins; its roles count as they are when the change has its turn */
+    CompletableFuture<Result> apply(
+            String name, TeamChange change, boolean mayCreate, boolean force, Optional<Requester> requester) {
         return inTurn(() -> inventory().thenCompose(present -> {
+            Optional<Identity> owner = requester.map(Requester::identity).filter(who -> !who.mayAdminister());
+            owner.ifPresent(who -> authorize(who, name, change));
             TeamsView teams = parts.teams().view();
             Team old = mayCreate ? teams.teams().get(name) : parts.existing(name);
-            Team team = change.applyTo(name, teams);
-            parts.members().check(change.members());
-            if (present.root().runSpec(team.path()).isPresent()) {
-                throw new ApiError(
-                        409,
-                        team.path()
-                                + " is an app or pod, but a team needs a group"
-                                + " there; choose another name, or move it to "
-                                + team.path().child("app"));
+            Team team = change.applyTo(name, teams, parts.teams().isFinalized());
+            check(team, change, present, owner.isPresent());
+            if (!force && change.pool().isPresent()) {
+                PoolReport.of(team, present, teams).ifPresent(PoolReport::requireNodes);
             }
             List<Members.Membership> members = parts.members().of(team);
-            Result result = new Result(
-                    old == null,
+            List<String> warnings = new ArrayList<>(
                     change.absentFrom(old == null ? team : old, parts.members().names(team)));
             TeamCluster.Quota had = present.quotas().apply(name);
             TeamCluster.Quota quota = change.applyTo(had);
@@ -65,61 +64,56 @@ final class TeamSetup {
                     .thenCompose(any -> parts.teams().put(team))
                     .thenCompose(any -> parts.members()
                             .change(team, change.members(), change.removal().members()))
+                    .thenCompose(any -> new TeamAccounts(parts, team)
+                            .change(change.accounts(), change.removal().accounts()))
                     .thenApply(any -> {
                         if (!team.equals(old) || !members.equals(parts.members().of(team))) {
-                            events.log(old == null ? "team-created" : "team-changed", "team", name);
+                            context.events().log(old == null ? "team-created" : "team-changed", "team", name);
                         }
-                        return result;
+                        warnings.addAll(
+                                new Departures(parts, team, context.clock().now())
+                                        .since(old == null ? team : old, members));
+                        return new Result(old == null, warnings);
                     });
         }));
     }
 
-    CompletableFuture<Void> remove(String name, boolean wipe) {
-        return inTurn(() -> inventory().thenCompose(present -> {
-            Team team = parts.existing(name);
-            checkEmpty(team, present, wipe);
-            return parts.members()
-                    .change(team, List.of(), parts.members().names(team))
-                    .thenCompose(any -> parts.teams().put(new Team(name, team.description(), List.of(), team.names())))
-                    .thenCompose(any -> cluster.inventory())
-                    .thenAccept(later -> checkEmpty(team, later, wipe)) // a member may have added something meanwhile
-                    .thenCompose(any -> cluster.removeGroup(team.path()))
-                    .thenCompose(any -> parts.secrets().removeWithin(name))
-                    .thenCompose(any -> cluster.setQuota(name, TeamCluster.Quota.NONE, true))
-                    .thenCompose(any ->
-                            parts.policies().change(state -> new Policies.Changed<>(state.without(team.path()), true)))
-                    .thenCompose(any -> parts.teams().remove(name))
-                    .thenAccept(any -> events.log("team-removed", "team", name));
-        }));
-    }
-
-    private void checkEmpty(Team team, TeamCluster.Inventory present, boolean wipe) {
-        List<String> active = new ArrayList<>();
-        present.specs(team)
-                .forEach(spec -> active.add((spec instanceof AppDefinition ? "the app " : "the pod ") + spec.id()));
-        present.jobs(team).forEach(job -> active.add("the job " + String.join(".", job.segments())));
-        if (active.isEmpty()) {
-            active.addAll(present.active().apply(team.name()));
+    private static void authorize(Identity who, String name, TeamChange change) {
+        if (!who.mayManage(name)) {
+            throw new ApiError(
+                    403, who.name() + " may not change the team " + name + ": it is for its owners, and admins");
         }
-        refuse(team, active, "Remove them first, and wait until their tasks have ended");
-        if (!wipe) {
-            List<String> data = new ArrayList<>();
-            present.volumes().stream()
-                    .filter(app -> app.isWithin(team.path()))
-                    .forEach(app -> data.add("the volumes of " + app));
-            parts.secrets().within(team.name()).forEach(secret -> data.add("the secret " + secret));
-            refuse(
-                    team,
-                    data,
-                    "A later team of this name would get them; delete them with: slipway team remove " + team.name()
-                            + " --wipe");
+        if (!change.isForOwners()) {
+            throw new ApiError(
+                    403,
+                    who.name() + " may change the description, members, groups and CI accounts of " + name
+                            + "; its quota, pool, names and hosts for receivers are for admins");
         }
     }
 
-    private static void refuse(Team team, List<String> left, String fix) {
-        if (!left.isEmpty()) {
-            throw new ApiError(409, "the team " + team.name() + " still has " + listed(left) + ". " + fix);
+    private void check(Team team, TeamChange change, TeamCluster.Inventory present, boolean byOwner) {
+        if (change.needsFinalized()) {
+            parts.teams().requireFinalized("a team with owners, CI accounts, a pool or counted disk");
         }
+        parts.members().check(team, change.members(), byOwner);
+        new TeamAccounts(parts, team).check(change.accounts());
+        if (present.root().runSpec(team.path()).isPresent()) {
+            throw new ApiError(
+                    409,
+                    team.path()
+                            + " is an app or pod, but a team needs a group there; choose another name, or move it to "
+                            + team.path().child("app"));
+        }
+    }
+
+    /** Returns what stays, in sentences. */
+    CompletableFuture<List<String>> remove(String name, boolean wipe) {
+        return inTurn(() -> inventory()
+                .thenCompose(present -> new TeamRemoval(parts, parts.existing(name), wipe).run(present))
+                .thenApply(stays -> {
+                    context.events().log("team-removed", "team", name);
+                    return stays;
+                }));
     }
 
     static String listed(List<?> all) {

@@ -21,7 +21,6 @@ import io.slipway.json.Json;
 import io.slipway.json.RecordFields;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Meter;
 import java.time.Duration;
@@ -53,16 +52,21 @@ public final class TeamsApi {
                     .returns(200, TeamReport.Details.class)
                     .returns(201, TeamReport.Details.class)
                     .by((api, request, path) -> api.apply(request, path.get("name"), true)),
-            Route.of("patchTeam", "PATCH", ONE, Need.ADMINISTER, "Changes a team.")
+            Route.of("patchTeam", "PATCH", ONE, Need.OWN, "Changes a team; owners only its members and CI accounts.")
                     .reads(TeamChange.class)
                     .returns(200, TeamReport.Details.class)
                     .by((api, request, path) -> api.apply(request, path.get("name"), false)),
             Route.of("deleteTeam", "DELETE", ONE, Need.ADMINISTER, "Removes a team.")
-                    .query(Parameter.flag("wipe", "Remove what it still has, too."))
+                    .query(
+                            Parameter.flag("wipe", "Remove what it still has, too."),
+                            Parameter.flag("report", "Answer with what stays."))
                     .returns(204)
+                    .returns(200, RemovedTeam.class)
                     .by((api, request, path) -> guarded(() -> api.setup
                             .remove(path.get("name"), request.query().flag("wipe", false))
-                            .thenApply(done -> HttpResponse.empty(204)))));
+                            .thenApply(stays -> request.query().flag("report", false)
+                                    ? HttpResponse.json(200, Teams.JSON.bytes(new RemovedTeam(stays)))
+                                    : HttpResponse.empty(204)))));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("teams", PREFIX).serves(ROUTES);
@@ -76,9 +80,11 @@ public final class TeamsApi {
 
     private record Listing(List<TeamReport.Summary> teams) {}
 
-    private TeamsApi(TeamParts parts, EventLog events) {
+    private record RemovedTeam(List<String> stays) {}
+
+    private TeamsApi(TeamParts parts, ComponentContext context) {
         this.parts = parts;
-        this.setup = new TeamSetup(parts, events);
+        this.setup = new TeamSetup(parts, context);
     }
 
     /** @param context can be shared with other components */
@@ -86,15 +92,19 @@ public final class TeamsApi {
         context.metrics().declare(METERS);
         context.metrics()
                 .gauge("teams.defined", () -> parts.teams().view().teams().size());
-        TeamsApi api = new TeamsApi(parts, context.events());
+        TeamsApi api = new TeamsApi(parts, context);
         EventLoop.Timer timer = context.loop().every(RESTORE_PERIOD, api.setup::restoreGroups);
         return Started.serving(ROUTES.router(api)).withClose(timer::cancel);
     }
 
     private CompletionStage<HttpResponse> apply(HttpRequest request, String name, boolean create) {
-        return guarded(
-                () -> setup.apply(name, change(request), create, request.query().flag("force", false))
-                        .thenCompose(result -> show(request, name, result)));
+        return guarded(() -> setup.apply(
+                        name,
+                        change(request),
+                        create,
+                        request.query().flag("force", false),
+                        request.attached(Requester.class))
+                .thenCompose(result -> show(request, name, result)));
     }
 
     private CompletableFuture<HttpResponse> list(HttpRequest request) {
@@ -116,7 +126,12 @@ public final class TeamsApi {
             }
             TeamReport report = new TeamReport(parts, present);
             TeamReport.Details details = report.details(
-                    team, isMember(request, team), path -> Sight.of(request).sees(path.toString()));
+                    team,
+                    isMember(request, team),
+                    request.attached(Requester.class)
+                            .filter(one -> one.identity().mayManage(name))
+                            .isPresent(),
+                    path -> Sight.of(request).sees(path.toString()));
             return HttpResponse.json(result.created() ? 201 : 200, Teams.JSON.bytes(details))
                     .withWarnings(result.created() ? report.takenOver(team) : result.warnings());
         });
@@ -144,6 +159,7 @@ public final class TeamsApi {
         checkFields(body.path("remove"), TeamChange.Removal.class);
         body.path("members").forEach(member -> checkFields(member, Team.Member.class));
         body.path("groups").forEach(group -> checkFields(group, Team.Member.class));
+        body.path("accounts").forEach(account -> checkFields(account, Team.Member.class));
         body.path("names").forEach(name -> checkFields(name, Team.Reserved.class));
         return Teams.JSON.read(body, TeamChange.class);
     }

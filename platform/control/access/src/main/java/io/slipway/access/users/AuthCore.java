@@ -84,6 +84,19 @@ public final class AuthCore implements Core<AuthRecord> {
                     AuthError.Code.ERR_USER_EXISTS,
                     "user '" + user.uid() + "' exists already; change it with PATCH, or remove it first");
         }
+        return add(user);
+    }
+
+    /** Creates a team's CI account, or gives the one that exists these roles instead of its own. */
+    Decision<AuthRecord, Void, User> putCiAccount(User wanted) {
+        wanted.grants().forEach(grant -> CiAccounts.checkGrant(wanted.uid(), grant));
+        return accounts.user(wanted.uid())
+                .map(old -> old.withGrants(wanted.grants()))
+                .map(changed -> done(changed, new AuthRecord.UserSet(changed)))
+                .orElseGet(() -> add(wanted));
+    }
+
+    private Decision<AuthRecord, Void, User> add(User user) {
         if (accounts.users().size() >= USERS_MAX) {
             throw AuthError.invalid("there are " + USERS_MAX + " users already, which is the limit");
         }
@@ -99,6 +112,9 @@ public final class AuthCore implements Core<AuthRecord> {
     /** @throws AuthError if the user does not exist, or for a key of a person or a password of a service account */
     public Decision<AuthRecord, Void, User> change(String uid, Change change) {
         User user = existing(uid);
+        if (CiAccounts.teamOf(uid).isPresent()) {
+            throw AuthError.invalid("'" + uid + "' is a CI account of a team: it only has API tokens");
+        }
         if (user.remote().isPresent()) {
             throw AuthError.invalid("'" + uid + "' logs in by single sign-on; change the account at the provider");
         }
@@ -131,6 +147,7 @@ public final class AuthCore implements Core<AuthRecord> {
     /** @throws AuthError if the user does not exist */
     public Decision<AuthRecord, Void, User> grant(String uid, Grant grant) {
         User user = existing(uid);
+        CiAccounts.checkGrant(uid, grant);
         if (user.grants().contains(grant)) {
             return Decision.reply(user);
         }

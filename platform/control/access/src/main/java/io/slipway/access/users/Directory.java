@@ -1,6 +1,7 @@
 package io.slipway.access.users;
 
 import io.slipway.access.permissions.Grant;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
@@ -109,6 +110,26 @@ public final class Directory {
         String stamp = ids.hex(16);
         return shell.submit((state, now) ->
                 state.create(new User(uid, description, passwordHash, publicKey, stamp, now, List.of())));
+    }
+
+    /** Creates a team's CI account with this role, or changes its role. */
+    public CompletableFuture<User> putCiAccount(String uid, Grant grant) {
+        String stamp = ids.hex(16);
+        return shell.submit((state, now) -> state.putCiAccount(new User(uid, "", "", "", stamp, now, List.of(grant))));
+    }
+
+    /** Ends the roles that the settings of single sign-on give to groups at and below a path. */
+    public CompletableFuture<Boolean> revokeGroupRoles(PathId path) {
+        return shell.submit((state, now) -> new Decision<>(
+                state
+                        .accounts()
+                        .provider()
+                        .filter(old -> !old.withoutRoles(path).equals(old))
+                        .stream()
+                        .<AuthRecord>map(old -> new AuthRecord.ProviderSet(old.withoutRoles(path)))
+                        .toList(),
+                List.of(),
+                true));
     }
 
     /** Creates the first admin; returns false if there are users already. */

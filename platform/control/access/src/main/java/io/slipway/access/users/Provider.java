@@ -2,6 +2,7 @@ package io.slipway.access.users;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.permissions.Grant;
+import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.util.Collections;
@@ -70,6 +71,13 @@ public record Provider(
     public Provider withScopes(List<String> scopes) {
         ClaimNames asked = new ClaimNames(scopes, claims.name, claims.groups, claims.parameters);
         return new Provider(issuer, clientId, clientSecret, authority, addresses, asked, roles, recheck, validFor, key);
+    }
+
+    Provider withoutRoles(PathId path) {
+        List<GroupRole> rest = roles.stream()
+                .filter(role -> !role.grant().path().isWithin(path))
+                .toList();
+        return new Provider(issuer, clientId, clientSecret, authority, addresses, claims, rest, recheck, validFor, key);
     }
 
     @Override

@@ -61,7 +61,7 @@ public record User(
 
     /** Whether this is a service account. */
     public boolean isService() {
-        return !publicKey.isEmpty();
+        return !publicKey.isEmpty() || CiAccounts.teamOf(uid).isPresent();
     }
 
     /** The caller that this account is when it logs in. */

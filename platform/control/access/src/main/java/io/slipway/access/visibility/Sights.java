@@ -7,8 +7,10 @@ import io.slipway.access.teams.TeamsView;
 import io.slipway.http.paths.PathSegments;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.PathId;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -20,16 +22,24 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
     /** No workload can have this path. */
     private static final PathId NOWHERE = PathId.ROOT.child("-");
 
-    private record TopLevels(Set<String> names) implements Sight {
+    /** @param names each with the time at which an earlier team of that name was removed */
+    private record TopLevels(Map<String, Instant> names) implements Sight {
+        @Override
+        public Sight at(Instant time) {
+            Map<String, Instant> then = new HashMap<>(names);
+            then.values().removeIf(removed -> !time.isAfter(removed));
+            return new TopLevels(then);
+        }
+
         @Override
         public boolean sees(String path) {
             List<String> segments = PathSegments.of(path);
-            return !segments.isEmpty() && names.contains(segments.get(0));
+            return !segments.isEmpty() && names.containsKey(segments.get(0));
         }
 
         @Override
         public boolean seesTask(String id) {
-            return names.contains(TeamsView.topLevel(Owners.ofTask(id)));
+            return names.containsKey(TeamsView.topLevel(Owners.ofTask(id)));
         }
     }
 
@@ -54,7 +64,8 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
                 ? Sight.ALL
                 : new TopLevels(who.grants().stream()
                         .map(grant -> TeamsView.topLevel(grant.path()))
-                        .collect(Collectors.toSet()));
+                        .distinct()
+                        .collect(Collectors.toMap(name -> name, teams.get()::lastRemoval)));
     }
 
     /** Whether it is a task of an app that only admins and operators define. Those of frameworks run anybody's code. */

@@ -82,6 +82,6 @@ class AuditTest {
 
     /** The status, and how many lines were read. */
     private void call(HttpRequest request, String who, Identity.Kind kind, String token, int status) {
-        audit.call(request, audit.targets(request), who, kind, token, status);
+        audit.call(request, audit.targets(request), new Identity(who, kind, List.of()), token, status);
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.access.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
@@ -52,7 +53,7 @@ class ClusterAuditTest {
         }
 
         HttpResponse.Full send(String method, String path, String body) {
-            return (HttpResponse.Full) audit.api()
+            return (HttpResponse.Full) audit.api(() -> TeamsView.EMPTY)
                     .handle(HttpRequest.json(method, path, body))
                     .toCompletableFuture()
                     .join();
@@ -101,7 +102,7 @@ class ClusterAuditTest {
     }
 
     private static AuditQuery last(int count) {
-        return new AuditQuery(count, "", "", Instant.MIN, Instant.MAX);
+        return new AuditQuery(count, "", "", Instant.MIN, Instant.MAX, Map.of());
     }
 
     @Test

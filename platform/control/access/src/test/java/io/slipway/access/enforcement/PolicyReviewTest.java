@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.access.disk.DiskQuotas;
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
@@ -55,6 +56,7 @@ class PolicyReviewTest {
                         requester,
                         () -> new Judge(policies, TeamsView.EMPTY),
                         new NameGuard(() -> TeamsView.EMPTY, Set::of, new Metrics()),
+                        new DiskQuotas(() -> TeamsView.EMPTY, team -> Optional.empty()),
                         kind -> {})
                 .checkCommandIn(AppSpecs.apply(new AppUpdate(PathId.absolute("/shop/api"), json), null, false));
     }

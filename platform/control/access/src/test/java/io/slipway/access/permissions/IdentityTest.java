@@ -126,9 +126,9 @@ class IdentityTest {
     }
 
     @Test
-    void onlyDevelopersAndViewersCanBeLimitedToAPath() {
+    void onlyOwnersDevelopersAndViewersCanBeLimitedToAPath() {
         for (Role role : Role.values()) {
-            boolean limited = role == Role.DEVELOPER || role == Role.VIEWER;
+            boolean limited = role == Role.OWNER || role == Role.DEVELOPER || role == Role.VIEWER;
             assertThat(role.isForWholeCluster()).isNotEqualTo(limited);
             if (!limited) {
                 assertThatThrownBy(() -> new Grant(role, path("/shop"))).isInstanceOf(IllegalArgumentException.class);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.access.TestDoor;
 import io.slipway.access.TestKeys;
+import io.slipway.access.disk.DiskUse;
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
@@ -60,11 +61,12 @@ class TeamsApiTest {
     private Sight sight = Sight.ALL;
     private Grant caller = Grant.of(Role.ADMIN);
 
-    private static final class FakeCluster implements TeamCluster {
+    private static final class FakeCluster implements TeamCluster, TeamRemains {
         final Map<String, Quota> quotas = new HashMap<>();
         final List<PathId> jobs = new ArrayList<>();
         final List<PathId> volumes = new ArrayList<>();
         final List<String> active = new ArrayList<>();
+        final List<String> unrecorded = new ArrayList<>();
         Group root = Group.empty(PathId.ROOT, Instant.EPOCH);
         int failsAt;
 
@@ -79,7 +81,32 @@ class TeamsApiTest {
         public CompletableFuture<Inventory> inventory() {
             return step(() -> {})
                     .thenApply(any -> new Inventory(
-                            root, jobs, volumes, role -> quotas.getOrDefault(role, Quota.NONE), role -> active));
+                            root,
+                            jobs,
+                            volumes,
+                            role -> quotas.getOrDefault(role, Quota.NONE),
+                            role -> active,
+                            team -> List.of()));
+        }
+
+        @Override
+        public Optional<DiskUse> disk(String team) {
+            return Optional.empty();
+        }
+
+        @Override
+        public CompletableFuture<Data> data(PathId team) {
+            return CompletableFuture.completedFuture(new Data(unrecorded, List.of("/srv on node-1")));
+        }
+
+        @Override
+        public CompletableFuture<Void> deleteUnrecorded(PathId team) {
+            return step(unrecorded::clear);
+        }
+
+        @Override
+        public CompletableFuture<List<String>> forget(PathId team) {
+            return step(() -> {}).thenApply(any -> List.of());
         }
 
         @Override
@@ -128,6 +155,7 @@ class TeamsApiTest {
                 TestKeys::signing);
         parts = new TeamParts(
                 teams,
+                cluster,
                 cluster,
                 users,
                 logins,
@@ -196,7 +224,7 @@ class TeamsApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void aLaterTeamInheritsNothingEvenAfterAnInterruptedRemoval(int step) {
         ask(201, "PUT", "/shop", ALL);
         ask(200, "PATCH", "/bank", "{'names':[{'name':'vip:/pay','sharedWith':['shop']}]}");
@@ -220,6 +248,15 @@ class TeamsApiTest {
                         "'names':[]");
         assertThat(parts.policies().state().policies()).isEmpty();
         assertThat(parts.secrets().find("shopping/key")).isPresent();
+    }
+
+    @Test
+    void copiesOfVolumesNeedAWipeAndTheReportNamesWhatStays() {
+        cluster.unrecorded.add("the volume bank_db@1");
+        assertThat(ask(409, "DELETE", "/bank", "")).contains("the volume bank_db@1");
+        assertThat(ask(200, "DELETE", "/bank?wipe=true&report=true", ""))
+                .contains("/srv on node-1", "A later team does not see them");
+        assertThat(cluster.unrecorded).isEmpty();
     }
 
     @Test

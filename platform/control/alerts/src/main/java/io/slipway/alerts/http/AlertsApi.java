@@ -25,6 +25,7 @@ import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.loop.Failures;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,8 +34,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * {@code /slipway/v1/alerts}. Receivers are for operators, because they let a master send requests into its network.
- * Thread-safe.
+ * {@code /slipway/v1/alerts}. Receivers let a master send requests into its network, so they are for operators, and
+ * within the limits of {@link TeamReceivers} for owners. Thread-safe.
  */
 public final class AlertsApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/alerts";
@@ -48,20 +49,20 @@ public final class AlertsApi implements HttpHandler {
                     .returns(200, Listing.class)
                     .by((api, request, path) ->
                             api.alerts.state().thenApply(state -> json(api.listing(request, state)))),
-            Route.of("addReceiver", "PUT", RECEIVER, Need.OPERATE, "Adds a receiver of alerts.")
+            Route.of("addReceiver", "PUT", RECEIVER, Need.OWN_OR_OPERATE, "Adds a receiver of alerts.")
                     .reads(ReceiverChange.class)
                     .returns(200, ReceiverRow.class)
                     .by((api, request, path) -> api.add(request, path.get("name"))),
-            Route.of("changeReceiver", "PATCH", RECEIVER, Need.OPERATE, "Changes a receiver.")
+            Route.of("changeReceiver", "PATCH", RECEIVER, Need.OWN_OR_OPERATE, "Changes a receiver.")
                     .reads(ReceiverChange.class)
                     .returns(200, ReceiverRow.class)
                     .by((api, request, path) -> api.update(request, path.get("name"))),
-            Route.of("deleteReceiver", "DELETE", RECEIVER, Need.OPERATE, "Removes a receiver.")
+            Route.of("deleteReceiver", "DELETE", RECEIVER, Need.OWN_OR_OPERATE, "Removes a receiver.")
                     .returns(204)
-                    .by((api, request, path) -> api.remove(path.get("name"))),
-            Route.of("testReceiver", "POST", RECEIVER + "/test", Need.OPERATE, "Sends a receiver a test.")
+                    .by((api, request, path) -> api.remove(request, path.get("name"))),
+            Route.of("testReceiver", "POST", RECEIVER + "/test", Need.OWN_OR_OPERATE, "Sends a receiver a test.")
                     .returns(200, "Message")
-                    .by((api, request, path) -> api.test(path.get("name"))),
+                    .by((api, request, path) -> api.test(request, path.get("name"))),
             Route.of("putSilence", "PUT", SILENCE, Need.DEVELOP, "Silences the problems of a path.")
                     .reads(SilenceRequest.class)
                     .returns(200, SilenceRow.class)
@@ -81,10 +82,14 @@ public final class AlertsApi implements HttpHandler {
     private final Predicate<String> teams;
     private final Router router = ROUTES.router(this);
 
-    /** The sender of a request, with the paths of workloads that it may change. */
-    public record User(String name, boolean operates, Predicate<String> changes) {
+    /**
+     * The sender of a request, with the paths of workloads that it may change.
+     *
+     * @param owned the teams of which it is an owner, with the hosts that their receivers may have
+     */
+    public record User(String name, boolean operates, Predicate<String> changes, Map<String, List<String>> owned) {
         /** On a cluster without logins. */
-        public static final User ANYBODY = new User("", true, path -> true);
+        public static final User ANYBODY = new User("", true, path -> true, Map.of());
     }
 
     private record Listing(List<ReceiverRow> receivers, List<SilenceRow> silences) {}
@@ -120,13 +125,22 @@ public final class AlertsApi implements HttpHandler {
 
     private CompletableFuture<HttpResponse> add(HttpRequest request, String name) {
         Receiver receiver = Fields.read(request, ReceiverChange.class).created(name);
-        return alerts.change((state, now) -> state.add(receiver)).thenCompose(done -> show(name));
+        return alerts.change((state, now) -> state.add(rights(request).checked(receiver, true, state)))
+                .thenCompose(done -> show(name));
     }
 
     private CompletableFuture<HttpResponse> update(HttpRequest request, String name) {
         ReceiverChange change = Fields.read(request, ReceiverChange.class);
-        return alerts.change((state, now) -> new AlertRecord.ReceiverSet(change.appliedTo(state.receiver(name))))
+        return alerts.change((state, now) -> new AlertRecord.ReceiverSet(rights(request)
+                        .checked(
+                                change.appliedTo(rights(request).own(state.receiver(name))),
+                                change.token().isPresent(),
+                                state)))
                 .thenCompose(done -> show(name));
+    }
+
+    private TeamReceivers rights(HttpRequest request) {
+        return new TeamReceivers(users.apply(request));
     }
 
     private CompletableFuture<HttpResponse> show(String name) {
@@ -146,14 +160,14 @@ public final class AlertsApi implements HttpHandler {
         });
     }
 
-    private CompletableFuture<HttpResponse> remove(String name) {
-        return alerts.change((state, now) ->
-                        new AlertRecord.ReceiverRemoved(state.receiver(name).name()))
+    private CompletableFuture<HttpResponse> remove(HttpRequest request, String name) {
+        return alerts.change((state, now) -> new AlertRecord.ReceiverRemoved(
+                        rights(request).own(state.receiver(name)).name()))
                 .thenApply(done -> HttpResponse.empty(204));
     }
 
-    private CompletableFuture<HttpResponse> test(String name) {
-        return alerts.test(name)
+    private CompletableFuture<HttpResponse> test(HttpRequest request, String name) {
+        return alerts.test(name, rights(request)::own)
                 .thenApply(result -> result.isAccepted()
                         ? HttpResponse.message(200, name + " has accepted the test")
                         : HttpResponse.message(
@@ -223,11 +237,11 @@ public final class AlertsApi implements HttpHandler {
 
     private Listing listing(HttpRequest request, Alerts.State state) {
         Sight sight = Sight.of(request);
-        boolean operates = users.apply(request).operates();
+        TeamReceivers rights = rights(request);
         List<Problem> problems = visibleProblems(request);
         return new Listing(
                 state.outboxes().stream()
-                        .map(outbox -> row(outbox, operates))
+                        .map(outbox -> row(outbox, rights.manages(outbox.receiver())))
                         .filter(row ->
                                 row.teams().isEmpty() || row.teams().stream().anyMatch(sight::sees))
                         .toList(),
@@ -238,7 +252,7 @@ public final class AlertsApi implements HttpHandler {
                         .toList());
     }
 
-    /** Some services have the secret in the host name, so only operators see that. */
+    /** Some services have the secret in the host name, so only those who manage the receiver see that. */
     private static ReceiverRow row(Outbox outbox, boolean withServer) {
         Receiver receiver = outbox.receiver();
         return new ReceiverRow(

@@ -99,6 +99,31 @@ public final class AlertsCore implements Core<AlertRecord> {
         return new AlertRecord.SilenceSet(silence);
     }
 
+    /** Ends a removed team's silences, and takes it out of all routes. A receiver that got nothing else is removed. */
+    public List<AlertRecord> forgetTeam(String team) {
+        List<AlertRecord> records = new ArrayList<>();
+        for (Outbox outbox : outboxes.values()) {
+            Receiver old = outbox.receiver();
+            Route rest = new Route(
+                    old.route().teams().stream()
+                            .filter(one -> !one.equals(team))
+                            .toList(),
+                    old.route().fallback(),
+                    old.route().severity());
+            if (!rest.equals(old.route())) {
+                records.add(
+                        rest.teams().isEmpty() && !rest.fallback()
+                                ? new AlertRecord.ReceiverRemoved(old.name())
+                                : new AlertRecord.ReceiverSet(
+                                        new Receiver(old.name(), old.type(), old.address(), rest, old.every())));
+            }
+        }
+        silences.values().stream()
+                .filter(one -> Route.team(one.path()).equals(team))
+                .forEach(one -> records.add(new AlertRecord.SilenceEnded(one.id())));
+        return records;
+    }
+
     /** Ends the silences whose time is over. */
     public List<AlertRecord> expire(Instant now) {
         return silences.values().stream()

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +73,7 @@ public final class PlanEngine {
 
     private EventLoop.@Nullable Timer timer;
     private volatile UnitHealth health = STANDING_BY;
+    private volatile Function<PathId, Instant> teamRemoved = app -> Instant.MIN;
 
     /** Another plan of the service is active. */
     public static final class BusyException extends RuntimeException {
@@ -111,6 +113,15 @@ public final class PlanEngine {
     /** Unhealthy while a plan cannot continue by itself. */
     public UnitHealth health() {
         return health;
+    }
+
+    /** Sets when a team was last removed at the path of an app. Older runs are not shown as those of the app. */
+    public void hideRunsBefore(Function<PathId, Instant> removal) {
+        teamRemoved = removal;
+    }
+
+    private boolean isShown(PlanRun run) {
+        return run.isActive() || run.startedAt().isAfter(teamRemoved.apply(PathId.absolute(run.app())));
     }
 
     /** Pauses nodes. */
@@ -248,7 +259,8 @@ public final class PlanEngine {
 
     /** The last run of a plan; empty if it was never started. */
     public CompletableFuture<Optional<PlanView>> find(String app, String plan) {
-        return shell.submit((plans, now) -> Decision.reply(plans.find(app, plan).map(this::view)));
+        return shell.submit((plans, now) ->
+                Decision.reply(plans.find(app, plan).filter(this::isShown).map(this::view)));
     }
 
     /** The runs of an app whose steps can still start or end. */
@@ -261,7 +273,7 @@ public final class PlanEngine {
     /** The last run of each plan of an app. */
     public CompletableFuture<List<PlanView>> runs(String app) {
         return shell.submit((plans, now) -> Decision.reply(plans.all().stream()
-                .filter(run -> run.app().equals(app))
+                .filter(run -> run.app().equals(app) && isShown(run))
                 .map(this::view)
                 .toList()));
     }

@@ -25,13 +25,15 @@ const Fields = ({ of }) => html`
   <${Input} name="url" label="URL" type="url" required=${!of} help=${of ? 'Empty to keep it.' : 'It is not shown again.'} />
   <${Input} name="token" label="Bearer token" help=${of ? 'Empty to keep it.' : 'If the receiver needs one.'} />
   ${of?.type !== 'heartbeat' && html`
-    <${Input} name="teams" label="Teams" value=${of?.teams.join(', ')} help="Empty for the cluster and all teams." />
+    <${Input} name="teams" label="Teams" value=${of?.teams.join(', ')}
+      help=${may.operate() ? 'Empty for the cluster and all teams.' : 'The team that you own.'} />
     <${Input} name="fallback" type="checkbox" value="yes" defaultChecked=${of?.fallback}
       label="Only these teams, and what no team's receiver gets" />
     <${Input} name="critical" type="checkbox" value="yes" defaultChecked=${of?.severity === 'critical'}
       label="Only critical problems" />`}`;
 
-const ReceiverActions = ({ of }) => may.operate() && html`
+/** Only those who manage a receiver get its server. */
+const ReceiverActions = ({ of }) => of.server && html`
   <span class="row">
     <${Action} label="Test" title="Test ${of.name}" kind="small" done="${of.name} has accepted the test."
       run=${() => send('POST', `${path(of.name)}/test`)} />
@@ -68,10 +70,10 @@ const SILENCES = [
 export const Page = () => html`
   <${Heading} title="Alerts">
     ${may.develop() && html`<${Silence} />`}
-    ${may.operate() && html`
+    ${(may.operate() || may.own()) && html`
       <${Action} label="Add a receiver" confirm="Add" kind="primary" done="Added the receiver."
         run=${values => send('PUT', path(values.name), fields(values))}>
-        <${Input} name="name" label="Name" required />
+        <${Input} name="name" label="Name" required help=${may.operate() ? undefined : "It begins with the team's name, as in shop-chat."} />
         <${Input} name="type" label="Type" options=${['webhook', 'slack', 'alertmanager', 'heartbeat']} />
         <${Fields} />
       <//>`}

@@ -1,17 +1,19 @@
-// Teams with their members, quota, policy, secrets and names in the network. Admins change them here.
+// Teams with their members, quota, policy, secrets and names in the network. Admins and owners change them here.
 import { html } from 'htm/preact';
-import { send, withQuery } from '../core/api.js';
+import { useState } from 'preact/hooks';
+import { exchange, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { RESOURCES } from '../core/format.js';
 import { go, links } from '../core/router.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks } from '../parts/basics.js';
+import { Address, Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks, Time } from '../parts/basics.js';
 import { Table } from '../parts/table.js';
 import { AtStake } from '../parts/volumes.js';
 import { SetQuota, Use } from './quotas.js';
 
 const TEAMS = '/slipway/v1/teams';
+const TOKENS = '/acs/api/v1/tokens';
 const WATCH = { watch: { services: '*', events: '*', secrets: '*', users: '*' } };
 
 const path = name => `${TEAMS}/${encodeURIComponent(name)}`;
@@ -51,8 +53,9 @@ const COLUMNS = [
   ...['cpus', 'mem'].map(name => ({ name: RESOURCES[name], cell: team => html`<${Use} role=${team} resource=${name} />` })),
 ];
 
-const Teams = () => html`
+const Teams = ({ stays }) => html`
   <${Heading} title="Teams">${may.administer() && html`<${Create} />`}<//>
+  ${stays.length > 0 && html`<${Note} kind="wait">The team is removed.${stays.map(line => html`<div>${line}</div>`)}<//>`}
   <${Card}>
     <${Loaded} state=${useData(TEAMS, WATCH)}>${({ teams }) => html`
       <${Table} label="Teams" columns=${COLUMNS} rows=${teams.map(team => ({ ...team, id: team.name }))}
@@ -61,26 +64,95 @@ const Teams = () => html`
   <//>`;
 
 function Members({ team }) {
-  const rows = ['members', 'groups'].flatMap(list => team[list].map((one, i) => ({ ...one, list, id: `${list} ${i}` })));
-  const add = values => change(team, { [values.group ? 'groups' : 'members']: [{ name: values.member, role: values.role }] });
+  const rows = ['members', 'groups'].flatMap(list => team[list].map((one, i) => ({ ...one, list, id: `${list} ${i}` })))
+    .filter(row => !team.accounts?.some(account => account.uid === row.name));
+  const [advice, setAdvice] = useState('');
+  const apply = body => exchange('PATCH', path(team.name), { body }).then(answer => setAdvice(answer.warnings));
+  const add = values => apply({ [values.group ? 'groups' : 'members']: [{ name: values.member, role: values.role }] });
   const columns = [
     { name: 'Member', cell: row => html`${row.name} ${row.list === 'groups' && html`<span class="badge">Group</span>`}` },
     { name: 'Role', cell: row => `${row.role} of ${row.path ?? team.path}` },
-    may.administer() && {
+    may.manage(team.name) && {
       name: 'Actions',
       unnamed: true,
       cell: row => html`
         <${Action} label="Remove" title="Remove ${row.name}" kind="small danger" done="Removed ${row.name}."
-          run=${() => change(team, { remove: { [row.list]: [row.name] } })}><p>All their roles in ${team.path} end.</p><//>`,
+          run=${() => apply({ remove: { [row.list]: [row.name] } })}><p>All their roles in ${team.path} end.</p><//>`,
     },
   ];
-  const tools = may.administer() && html`
+  const tools = may.manage(team.name) && html`
     <${Action} label="Add a member" confirm="Add" kind="small" run=${add} done="Added the member.">
-      <${Input} name="member" label="Name" required /><${Input} name="role" label="Role" options=${['developer', 'viewer']} />
+      <${Input} name="member" label="Name" required /><${Input} name="role" label="Role" options=${['developer', 'viewer', 'owner']} />
       <${Input} type="checkbox" name="group" label="It is a group of the identity provider" />
     <//>`;
-  return html`<${Card} title="Members" aside=${tools}><${Table} label="Members" columns=${columns} rows=${rows} /><//>`;
+  return html`
+    <${Card} title="Members" aside=${tools}>
+      <div role="status">${advice && html`<${Note} kind="wait">Still to do: ${advice}<//>`}</div>
+      <${Table} label="Members" columns=${columns} rows=${rows} />
+    <//>`;
 }
+
+const Token = ({ of }) => html`
+  <div class="row">
+    <span>${of.name}<small>Last used: ${of.used ? html`<${Time} at=${of.used} />` : 'never'}. Ends: <${Time} at=${of.expires} /></small></span>
+    <${Action} label="Revoke" title="Revoke ${of.name}" kind="small danger" done="Revoked ${of.name}."
+      run=${() => send('DELETE', `${TOKENS}/${of.id}`)}><p>The programs that use it lose their access at once.</p><//>
+  </div>`;
+
+function Accounts({ team }) {
+  const [created, setCreated] = useState(null);
+  const columns = [
+    { name: 'Account', cell: row => html`${row.uid}<small>${team.members.find(one => one.name === row.uid)?.role}</small>` },
+    { name: 'Tokens', cell: row => row.tokens.map(token => html`<${Token} key=${token.id} of=${token} />`) },
+    {
+      name: 'Actions',
+      unnamed: true,
+      cell: row => html`
+        <span class="row">
+          <${Action} label="Create a token" confirm="Create" kind="small"
+            run=${({ name, expires }) => send('POST', TOKENS, { name, expires, uid: row.uid }).then(setCreated)}>
+            <${Input} name="name" label="What it is for" required /><${Input} name="expires" label="Valid for" value="90d" required />
+          <//>
+          <${Action} label="Delete" title="Delete ${row.uid}" kind="small danger" done="Deleted ${row.uid}."
+            run=${() => change(team, { remove: { accounts: [row.name] } })}><p>All its tokens end.</p><//>
+        </span>`,
+    },
+  ];
+  const tools = html`
+    <${Action} label="Add a CI account" confirm="Add" kind="small" done="Added the account."
+      run=${({ account, role }) => change(team, { accounts: [{ name: account, role }] })}>
+      <${Input} name="account" label="Name" required help="Such as deploy." />
+      <${Input} name="role" label="Role" options=${['developer', 'viewer']} />
+    <//>`;
+  return html`
+    <${Card} title="CI accounts" aside=${tools}>
+      <div role="status">
+        ${created && html`<${Note} kind="ok">Copy the token now; it is not shown again.<${Address} text=${created.token} /><//>`}
+      </div>
+      <${Table} label="CI accounts" columns=${columns} rows=${team.accounts.map(one => ({ ...one, id: one.uid }))}
+        none="The team has no CI accounts. Their tokens keep working when people leave." />
+    <//>`;
+}
+
+function Settings({ team }) {
+  const save = values => change(team, {
+    pool: values.pool === team.pool?.name ? undefined : values.pool,
+    exclusive: Boolean(values.pool && values.exclusive),
+    countsDisk: Boolean(values.counts),
+    receiverHosts: split(values.hosts),
+    remove: { receiverHosts: team.receiverHosts },
+  });
+  return html`
+    <${Action} label="Change settings" confirm="Save" run=${save} done="Saved.">
+      <${Input} name="pool" label="Pool" value=${team.pool?.name} help="A value of the nodes' attribute pool. Empty for none." />
+      <${Input} name="exclusive" type="checkbox" value="yes" defaultChecked=${team.pool?.exclusive} label="Keep these nodes for their teams" />
+      <${Input} name="counts" type="checkbox" value="yes" defaultChecked=${team.countsDisk} label="Count what volumes really hold" />
+      <${Input} name="hosts" label="Hosts for receivers" value=${team.receiverHosts.join(', ')} help="Owners may send alerts there." />
+    <//>`;
+}
+
+const poolOf = ({ pool }) => (pool
+  ? `${pool.name}${pool.exclusive ? ', kept for its teams' : ''}: ${pool.nodes.join(', ') || 'no nodes'}` : 'None');
 
 const NameActions = ({ team, row: { name, sharedWith } }) => html`
   <span class="row">
@@ -123,6 +195,8 @@ const Details = ({ team }) => html`
     ['Description', team.description],
     ['Path', html`<a href=${links.group(team.path)}>${team.path}</a>, with ${workloads(team)}`],
     ['Unix user', `${team.unixUser.name} (${team.unixUser.uid})`],
+    ['Pool', html`<${Folded} text=${poolOf(team)} />`],
+    ['Hosts for receivers', team.receiverHosts?.join(', ')],
     ['Secrets', html`<${Folded} text=${team.secrets.join(', ') || 'None'} />`],
     ['Policy', team.policy.map(line => html`<div>${line}</div>`)],
   ]} />
@@ -131,16 +205,19 @@ const Details = ({ team }) => html`
     <${Facts} of=${Object.entries(RESOURCES).map(([name, label]) => [label, html`<${Use} role=${team} resource=${name} />`])} />
   <//>
   ${team.members && session.get().user && html`<${Members} team=${team} />`}
+  ${team.accounts && html`<${Accounts} team=${team} />`}
   <${Names} team=${team} />`;
 
-function Team({ name }) {
+function Team({ name, onRemoved }) {
   const state = useData(path(name), WATCH);
-  const remove = ({ wipe }) => send('DELETE', withQuery(path(name), { wipe: Boolean(wipe) })).then(() => go('/ui/teams'));
+  const remove = ({ wipe }) => send('DELETE', withQuery(path(name), { wipe: Boolean(wipe), report: true }))
+    .then(({ stays }) => onRemoved(stays)).then(() => go('/ui/teams'));
   return html`
     <${Heading} title=${name} crumbs=${[['Teams', '/ui/teams']]}>
       ${may.administer() && state.data && html`
+        <${Settings} team=${state.data} />
         <${Action} label="Remove the team" confirm="Remove" kind="danger" typed=${name} run=${remove} done="Removed ${name}.">
-          <p>This removes its group, quota, policy and names, and its members' roles for /${name}.</p>
+          <p>This removes its group, quota, policy, names, CI accounts, receivers and logs, and its members' roles for /${name}.</p>
           <${Input} type="checkbox" name="wipe" label="Also delete its secrets and volumes" />
           <${AtStake} app=${`/${name}`} only=${row => row.recorded && /persistent|named/.test(row.kind)} />
         <//>`}
@@ -148,4 +225,13 @@ function Team({ name }) {
     <${Loaded} state=${state}>${team => html`<${Details} team=${team} />`}<//>`;
 }
 
-export const Page = ({ parts: [name] }) => (name ? html`<${Team} name=${name} />` : html`<${Teams} />`);
+/** What stays of the team that was just removed. The list takes it when it opens. */
+const remains = [];
+
+function Overview() {
+  const [stays] = useState(() => remains.splice(0));
+  return html`<${Teams} stays=${stays} />`;
+}
+
+export const Page = ({ parts: [name] }) => (name
+  ? html`<${Team} name=${name} onRemoved=${stays => remains.push(...stays)} />` : html`<${Overview} />`);

@@ -1,4 +1,5 @@
-// Users with their roles, API tokens, and the audit log. Who is not an admin sees their own tokens.
+// Users with their roles, API tokens, and the audit log. Who is not an admin sees their own tokens,
+// and as an owner the audit lines of the team.
 import { html } from 'htm/preact';
 import { useState } from 'preact/hooks';
 import { send, withQuery } from '../core/api.js';
@@ -7,7 +8,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Address, Card, Empty, Folded, Heading, Note, Status, Tabs, Time } from '../parts/basics.js';
 import { List, useList } from '../parts/table.js';
 
-const ROLES = ['viewer', 'developer', 'operator', 'admin'];
+const ROLES = ['viewer', 'developer', 'owner', 'operator', 'admin'];
 const TOKENS = '/acs/api/v1/tokens';
 
 const path = uid => `/acs/api/v1/users/${encodeURIComponent(uid)}`;
@@ -119,7 +120,7 @@ const Audit = () => html`
 export function Page({ parts: [id] }) {
   const { user, remote } = session.use();
   const tabs = [['', 'Users', Users], ['tokens', 'Tokens', Tokens], ['audit', 'Audit log', Audit]]
-    .filter(([one]) => may.administer() || one === 'tokens')
+    .filter(([one]) => may.administer() || one === 'tokens' || (one === 'audit' && may.own()))
     .map(([one, name, View]) => ({ id: one, name, View, to: `/ui/users/${one}` }));
   const tab = tabs.find(one => one.id === id) ?? tabs[0];
   const change = values => send('POST', '/acs/api/v1/auth/password', { old: values.old, new: values.new });
