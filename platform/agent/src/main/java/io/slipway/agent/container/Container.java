@@ -98,4 +98,9 @@ public interface Container {
     default Freezer freezer() {
         return new Freezer(Freezer.Mechanism.NONE);
     }
+
+    /** Its address on the network of the gateway of {@code slipway up}. */
+    default Optional<String> atGateway() {
+        return Optional.empty();
+    }
 }

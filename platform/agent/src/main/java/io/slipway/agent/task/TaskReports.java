@@ -93,7 +93,7 @@ final class TaskReports {
                 report.exitCode(),
                 record.containerId(),
                 results,
-                new TaskStatus.Attached(executor(), Bytes.NONE, withAddress(labels, record.containerId())));
+                new TaskStatus.Attached(executor(), Bytes.NONE, withAddress(labels, record.containerId(), launched)));
         if (report.state().terminal()) {
             recordEnd(status);
         }
@@ -127,7 +127,7 @@ final class TaskReports {
                 new TaskStatus.Attached(
                         executor(),
                         given.attached().data(),
-                        withAddress(given.attached().labels(), container)));
+                        withAddress(given.attached().labels(), container, null)));
         if (status.state().terminal()) {
             recordEnd(status);
         }
@@ -144,10 +144,15 @@ final class TaskReports {
     }
 
     /** An executor must not choose the address, or it could send the clients of its names anywhere. */
-    private Map<String, String> withAddress(Map<String, String> labels, ContainerId container) {
+    private Map<String, String> withAddress(
+            Map<String, String> labels, ContainerId container, @Nullable Container launched) {
         Map<String, String> all = new HashMap<>(labels);
         all.remove(TaskNetworks.ADDRESS_LABEL);
-        services.networks().lease(container).ifPresent(lease -> all.put(TaskNetworks.ADDRESS_LABEL, lease.address()));
+        services.networks()
+                .lease(container)
+                .map(TaskNetworks.Lease::address)
+                .or(() -> Optional.ofNullable(launched).flatMap(Container::atGateway))
+                .ifPresent(address -> all.put(TaskNetworks.ADDRESS_LABEL, address));
         return all;
     }
 

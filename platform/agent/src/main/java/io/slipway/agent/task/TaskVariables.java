@@ -58,6 +58,9 @@ final class TaskVariables {
         Optional.ofNullable(agentEnvironment.get(GroupNames.SEARCH_VARIABLE))
                 .flatMap(machine -> GroupNames.of(given).map(group -> group.domain() + " " + machine))
                 .ifPresent(domains -> variables.put(GroupNames.SEARCH_VARIABLE, domains.strip()));
+        GroupNames.of(given)
+                .filter(group -> group.ndots() > 1 && variables.containsKey(GroupNames.SEARCH_VARIABLE))
+                .ifPresent(group -> variables.put("RES_OPTIONS", "ndots:" + group.ndots()));
         variables.putAll(given);
         if (jdk != null && !given.containsKey("JAVA_HOME")) {
             variables.put("JAVA_HOME", jdk.home().toString());

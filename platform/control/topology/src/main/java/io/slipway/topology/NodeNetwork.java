@@ -18,6 +18,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.text.ShortNames;
 import io.slipway.runtime.time.Clock;
+import io.slipway.topology.names.GroupLookup;
 import io.slipway.topology.names.NodeDns;
 import io.slipway.topology.names.TaskLabels;
 import io.slipway.vips.NodeVips;
@@ -25,12 +26,15 @@ import io.slipway.vips.VipsApi;
 import io.slipway.vips.copy.VipCopy;
 import io.slipway.vips.nft.Programs;
 import io.slipway.vips.table.Vip;
+import io.slipway.vips.table.VipTable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -39,6 +43,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final Closers closers = new Closers();
     private final NodeVips vips;
     private final NodeDns dns;
+    private final GroupLookup groups;
 
     /**
      * The settings of a node.
@@ -51,9 +56,15 @@ public final class NodeNetwork implements AutoCloseable {
     /**
      * Starts all parts.
      *
+     * @param ofClient chooses the short names for a client of the DNS server
      * @param masters the likely leader first */
     public NodeNetwork(
-            Config config, Names names, Supplier<List<Supplier<HttpTransport>>> masters, Ids ids, Clock clock) {
+            Config config,
+            Names names,
+            BiFunction<GroupLookup, InetAddress, Names> ofClient,
+            Supplier<List<Supplier<HttpTransport>>> masters,
+            Ids ids,
+            Clock clock) {
         vips = closers.add("virtual IPs", NodeVips.start(config.vips(), Programs.SYSTEM, clock));
         closers.add("the copy of virtual IPs", VipCopy.start(masters, vips::offer));
         TrafficReporter.Source source = new TrafficReporter.Source(
@@ -63,14 +74,21 @@ public final class NodeNetwork implements AutoCloseable {
                 vips::isUsed,
                 tasks -> vips().traffic(tasks).join());
         closers.add("reports on virtual IPs", TrafficReporter.start(source, masters));
+        Names remote = orTasks(names(vips, Vip::address), names);
+        groups = new GroupLookup(() -> vips().applied().orElse(VipTable.EMPTY), remote);
         VipNames vipNames = new VipNames(
-                orTasks(names(vips, vips::localAddress), names), orTasks(names(vips, Vip::address), names));
+                orTasks(names(vips, vips::localAddress), names), remote, client -> ofClient.apply(groups(), client));
         dns = closers.add("DNS", new NodeDns(config.dns(), names, vipNames, clock));
     }
 
     /** Its data path. */
     public NodeVips vips() {
         return vips;
+    }
+
+    /** The short names as the tasks of a group see them. */
+    public GroupLookup groups() {
+        return groups;
     }
 
     /** Its DNS server. */
@@ -96,7 +114,7 @@ public final class NodeNetwork implements AutoCloseable {
                 .map(table -> CompletableFuture.completedFuture(table.named(name)
                         .map(vips::lookedUp)
                         .map(vip -> new Found(true, List.of(new Answer.Address(address.apply(vip))), Map.of()))
-                        .orElseGet(() -> new Found(table.hasNamesBelow(name), List.of(), Map.of()))))
+                        .orElseGet(() -> new Found(GroupLookup.hasNamesBelow(table, name), List.of(), Map.of()))))
                 .orElseGet(() ->
                         CompletableFuture.failedFuture(new IOException("no leader has sent the virtual IPs yet")));
     }

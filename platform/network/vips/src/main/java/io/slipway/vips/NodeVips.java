@@ -13,12 +13,14 @@ import io.slipway.vips.liveness.Target;
 import io.slipway.vips.liveness.UsedNames;
 import io.slipway.vips.nft.NftPath;
 import io.slipway.vips.nft.Programs;
+import io.slipway.vips.proxy.LocalAddresses;
 import io.slipway.vips.proxy.ProxyPath;
 import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +56,7 @@ public final class NodeVips implements AutoCloseable {
     private final VipFile file;
     private final BackendWatch watch;
     private final UsedNames used;
+    private final LocalAddresses addresses;
     private final ScheduledExecutorService worker =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("vip-path"));
     private volatile @Nullable VipTable wanted;
@@ -62,6 +66,7 @@ public final class NodeVips implements AutoCloseable {
     private volatile UnitHealth health = UNIT.well("no virtual IPs are known yet");
 
     private volatile @Nullable DataPath path;
+    private volatile Supplier<List<Usage>> carriedElsewhere = List::of;
 
     // Owned by the worker.
     private VipTable saved = VipTable.EMPTY;
@@ -84,14 +89,18 @@ public final class NodeVips implements AutoCloseable {
     /**
      * @param file where the last table is kept
      * @param table the name of its table in nftables
+     * @param alone whether this process is the whole cluster, so that other proxies on the machine are foreign
      */
-    public record Config(Mode mode, Path file, String table) {}
+    public record Config(Mode mode, Path file, String table, boolean alone) {}
 
     private NodeVips(Config config, Programs programs, Clock clock) {
         this.config = config;
         this.programs = programs;
         this.clock = clock;
         this.mode = config.mode();
+        this.addresses = config.alone()
+                ? LocalAddresses.claim(config.file().resolveSibling("vip-addresses"), Files.exists(config.file()))
+                : LocalAddresses.SHARED;
         this.file = new VipFile(config.file());
         this.used = new UsedNames(config.file().resolveSibling("used-names"));
         this.watch = new BackendWatch(clock, used);
@@ -147,7 +156,7 @@ public final class NodeVips implements AutoCloseable {
 
     /** The address for clients on this machine. */
     public String localAddress(Vip vip) {
-        return mode == Mode.PROXY && !yields.getAsBoolean() ? vip.localAddress() : vip.address();
+        return mode == Mode.PROXY && !yields.getAsBoolean() ? addresses.of(vip) : vip.address();
     }
 
     /** Sends local clients to the rules of an agent on this machine, while there is one. A proxy hides their team. */
@@ -236,7 +245,7 @@ public final class NodeVips implements AutoCloseable {
             }
         }
         mode = Mode.PROXY;
-        DataPath proxy = new ProxyPath(clock);
+        DataPath proxy = new ProxyPath(clock, addresses);
         proxy.apply(table);
         return proxy;
     }
@@ -266,9 +275,20 @@ public final class NodeVips implements AutoCloseable {
                 worker);
     }
 
+    /** Adds connections that do not pass its data path, so that stops wait for them too. The source may block. */
+    public void alsoCount(Supplier<List<Usage>> source) {
+        carriedElsewhere = source;
+    }
+
+    private List<Usage> connections() throws IOException {
+        List<Usage> all = new ArrayList<>(path == null ? List.of() : path.usage());
+        all.addAll(carriedElsewhere.get());
+        return all;
+    }
+
     private List<Usage> usage() {
         try {
-            return path == null ? List.of() : path.usage();
+            return connections();
         } catch (IOException e) {
             LOG.debug("cannot count connections", e);
             return List.of();
@@ -282,7 +302,7 @@ public final class NodeVips implements AutoCloseable {
                     List<String> all = new ArrayList<>(problems);
                     List<Usage> usage = List.of();
                     try {
-                        usage = path == null ? usage : path.usage();
+                        usage = connections();
                     } catch (IOException e) {
                         all.add("cannot count connections: " + e.getMessage());
                     }
@@ -307,6 +327,7 @@ public final class NodeVips implements AutoCloseable {
         worker.execute(() -> {
             save();
             Optional.ofNullable(path).ifPresent(DataPath::close);
+            addresses.close();
         });
         worker.shutdown();
         try {

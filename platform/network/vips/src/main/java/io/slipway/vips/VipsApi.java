@@ -19,9 +19,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/** The virtual IPs over HTTP. Thread-safe. */
-public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node) implements HttpHandler {
+/**
+ * The virtual IPs over HTTP. Thread-safe.
+ *
+ * @param shown the part of a table that users see
+ */
+public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node, UnaryOperator<VipTable> shown)
+        implements HttpHandler {
     /** Where a master or an agent reports on its own data path. */
     public static final String NODE = "/net/v1/vips/node";
 
@@ -64,7 +70,8 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node) imp
     }
 
     private CompletionStage<HttpResponse> page(Function<VipTable, JsonNode> writer) {
-        return CompletableFuture.completedStage(json(changes.table().map(writer).map(Json::bytes)));
+        return CompletableFuture.completedStage(
+                json(changes.table().map(shown).map(writer).map(Json::bytes)));
     }
 
     private static HttpResponse json(Optional<byte[]> body) {

@@ -40,7 +40,8 @@ class NodeVipsTest {
     Path folder;
 
     private NodeVips start(NodeVips.Mode mode, Programs programs) {
-        return NodeVips.start(new NodeVips.Config(mode, folder.resolve("vips.json"), "own"), programs, Clock.system());
+        return NodeVips.start(
+                new NodeVips.Config(mode, folder.resolve("vips.json"), "own", false), programs, Clock.system());
     }
 
     private JsonNode run(NodeVips.Mode mode, Programs programs, VipTable table) {

@@ -97,6 +97,7 @@ public final class AgentNode implements Node {
                         new NodeNetwork(
                                 config,
                                 ports.names(config.dns().isPresent()),
+                                (groups, client) -> groups.inGroup(containers.groupAt(client)),
                                 ports.vipSources(),
                                 process.ids(),
                                 process.clock()));

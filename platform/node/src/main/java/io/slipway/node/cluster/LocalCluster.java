@@ -172,6 +172,7 @@ public final class LocalCluster implements Node {
             ProcessContext process, Home home, ControlPlane controlPlane, List<Integer> extraPorts, boolean stopTasks) {
         LoopbackAccess access = new LoopbackAccess(controlPlane.network(), controlPlane::zone, extraPorts);
         SharedGateway gateway = new SharedGateway(home.resolve("gateway"), access, process.clock());
+        controlPlane.network().vips().alsoCount(() -> access.usage(gateway.counts()));
         process.closers().onClose("gateway", () -> gateway.close(stopTasks));
         return gateway;
     }

@@ -39,6 +39,7 @@ final class NetworkWiring {
     }
 
     private static boolean hasAllPorts(Wiring.Context context) {
-        return context.shared().containers().settings().containers();
+        return context.base().config().vips().alone()
+                || context.shared().containers().settings().containers();
     }
 }

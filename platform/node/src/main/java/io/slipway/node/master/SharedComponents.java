@@ -24,6 +24,7 @@ import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.MissingLeader;
 import io.slipway.membership.epoch.Epochs;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.overview.backups.VolumeBackups;
@@ -36,6 +37,7 @@ import io.slipway.scheduler.SchedulerMeters;
 import io.slipway.scheduler.events.EventHub;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.scheduler.http.ServerInfo;
+import io.slipway.scheduler.launch.DottedNames;
 import io.slipway.scheduler.launch.TaskFactory;
 import io.slipway.services.Services;
 import io.slipway.topology.NodeNetwork;
@@ -150,6 +152,8 @@ record SharedComponents(
                                         URI.create(config.publicUrl()).getPort()),
                         config.dns()),
                 names.source(),
+                (groups, client) ->
+                        groups.atMaster(client.getHostAddress(), config.master().hostname(), names.zone()),
                 () -> List.of(() -> leader),
                 base.shared().ids(),
                 base.shared().clock());
@@ -175,7 +179,13 @@ record SharedComponents(
         return new JobsConfig(
                 config.master().hostname(),
                 config::publicUrl,
-                (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, config.publicUrl()),
+                (app, id, offer, fit) -> {
+                    TaskInfo task = TaskFactory.single(app, id, offer, fit, config.publicUrl());
+                    return scheduler
+                            .groups()
+                            .map(root -> new DottedNames().addTo(task, root))
+                            .orElse(task);
+                },
                 scheduler::groups);
     }
 

@@ -5,6 +5,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.vips.DataPath;
 import io.slipway.vips.nft.NftPath;
 import io.slipway.vips.nft.Programs;
+import io.slipway.vips.proxy.LocalAddresses;
 import io.slipway.vips.proxy.ProxyPath;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Vip;
@@ -85,7 +86,7 @@ public final class VipTraffic {
                 .start();
         ExecutorService threads = Executors.newCachedThreadPool();
         try (ServerSocket backend = new ServerSocket(BACKEND_PORT, 1024);
-                DataPath proxy = new ProxyPath(Clock.system());
+                DataPath proxy = new ProxyPath(Clock.system(), LocalAddresses.SHARED);
                 DataPath kernel = new NftPath("benchmark", Programs.SYSTEM)) {
             IntStream.range(0, 2 * CLIENTS).forEach(any -> threads.execute(() -> serve(backend)));
             proxy.apply(table("192.0.2.3"));

@@ -52,6 +52,7 @@ class UpNamesSystemTest {
             for (String url : List.of(
                     "web",
                     "my_web",
+                    "inner.marathon.l4lb.thisdcos.directory:82",
                     "front.marathon.l4lb.thisdcos.directory:81",
                     "web.shop.marathon.mesos:30700",
                     "web-shop.marathon.autoip.dcos.thisdcos.directory:30700",
@@ -99,6 +100,7 @@ class UpNamesSystemTest {
             laptop.await("\"tasksHealthy\":2", () -> laptop.get("/v2/apps/shop/copy"));
             reaches("/shop/web", "copy", PAGE);
             reaches("/shop/web", "mixed:81", PAGE);
+            reaches("/shop/web", "mixed:80", PAGE); // which is no endpoint
 
             List<String> holders = holders();
             laptop.stop();
@@ -141,7 +143,10 @@ class UpNamesSystemTest {
                         + "'intervalSeconds':10,'timeoutSeconds':9,'command':{'value':'wget -qO- http://web'}}]");
         container("/shop/later", "{'containerPort':80}", BRIDGE + ",'instances':0");
         container("/shop/client", "", BRIDGE);
-        container("/bank/client", "", BRIDGE);
+        container(
+                "/bank/client",
+                "{'containerPort':80,'labels':{'VIP_0':'/inner:82'}}",
+                "'networks':[{'mode':'container'}]");
         container("/shop/local", "", "'cmd':'sleep 3600'");
         laptop.send(
                 "POST",

@@ -16,6 +16,7 @@ final class ContainerNames {
     private final DockerSettings settings;
     private final Optional<SharedGateway> gateway;
     private final Optional<GroupNames> group;
+    private final boolean needsAllPorts;
     private Optional<String> warning = Optional.empty();
 
     /** Creates a container, and returns the engine's answer. */
@@ -27,6 +28,7 @@ final class ContainerNames {
         this.settings = settings;
         this.gateway = gateway;
         this.group = GroupNames.of(variables);
+        this.needsAllPorts = "true".equals(variables.get("MARATHON_APP_LABEL_SLIPWAY_ALL_PORTS"));
     }
 
     /** Changes a complete request, has the container created, and connects it to the gateway if there is one. */
@@ -39,13 +41,14 @@ final class ContainerNames {
         }
         boolean own = !network.equals("host");
         Optional<SharedGateway.Running> running = running().filter(one -> own || one.servesHost());
-        running.ifPresent(one -> host.putArray("Dns").add(one.nameServer()));
+        running.ifPresent(one -> host.putArray("Dns")
+                .add(group.map(names -> one.server().nameServer(names.domain())).orElse(one.nameServer())));
         if (group.isPresent() && (running.isPresent() || !settings.nameServers().isEmpty())) {
             addGroup(request, group.get(), own);
         }
         JsonNode created = creation.create();
         if (own && running.isPresent()) {
-            running.get().container().connect(created.path("Id").asText(), endpoint(host));
+            running.get().container().connect(created.path("Id").asText(), endpoint(host, running.get()));
         }
         return created;
     }
@@ -68,7 +71,8 @@ final class ContainerNames {
             host.set("Dns", Json.texts(settings.nameServers()));
         }
         if (!host.path("DnsOptions").toString().contains("ndots:")) {
-            host.withArrayProperty("DnsOptions").add("ndots:1"); // with Docker's 0, musl searches no domain
+            host.withArrayProperty("DnsOptions")
+                    .add("ndots:" + names.ndots()); // with Docker's 0, musl searches no domain
         }
         if (host.has("DnsSearch")) {
             host.withArrayProperty("DnsSearch").add(names.domain());
@@ -87,12 +91,22 @@ final class ContainerNames {
                 .forEach(name -> host.withArrayProperty("ExtraHosts").add(name + ":0.0.0.0"));
     }
 
-    /** Without mapped ports it has no virtual IP, so the engine answers for it with its own address. */
-    private ObjectNode endpoint(ObjectNode host) {
+    /** If the gateway cannot forward, the engine answers with the address of a container that needs all ports. */
+    private ObjectNode endpoint(ObjectNode host, SharedGateway.Running running) {
         ObjectNode endpoint = Json.object();
-        group.filter(any -> !host.has("PortBindings"))
-                .ifPresent(names -> names.own()
-                        .forEach(name -> endpoint.withArrayProperty("Aliases").add(name + "." + names.domain())));
+        Optional<String> fault = running.server().fault();
+        if (fault.isPresent() && group.isPresent() && !group.get().own().isEmpty()) {
+            warning = Optional.of(
+                    "its short names do not both lead to all ports and follow its health, because the gateway"
+                            + " cannot use NAT with nftables: " + fault.get()
+                            + ". Update the kernel of the engine's machine");
+            if (needsAllPorts || !host.has("PortBindings")) {
+                group.get()
+                        .own()
+                        .forEach(name -> endpoint.withArrayProperty("Aliases")
+                                .add(name + "." + group.get().domain()));
+            }
+        }
         return endpoint;
     }
 

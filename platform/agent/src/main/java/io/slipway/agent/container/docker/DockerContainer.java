@@ -447,4 +447,9 @@ final class DockerContainer implements Container {
     public Freezer freezer() {
         return freezer;
     }
+
+    @Override
+    public Optional<String> atGateway() {
+        return Optional.of(started.atGateway()).filter(address -> !address.isEmpty());
+    }
 }

@@ -114,6 +114,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
         host.putArray("CapDrop").add("ALL");
         host.putArray("CapAdd").add("NET_ADMIN").add("NET_BIND_SERVICE").add("DAC_OVERRIDE");
         host.putArray("SecurityOpt").add("no-new-privileges").add("label=disable");
+        host.putObject("Sysctls").put("net.ipv4.ip_forward", "1"); // in its own namespace
         host.putObject("Tmpfs").put("/scratch", "exec,size=8m");
         ContainerRequest.bind(host, folder.toRealPath(), INSIDE, true);
         if (!virtual) {

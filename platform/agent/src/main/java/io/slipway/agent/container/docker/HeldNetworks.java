@@ -49,13 +49,14 @@ record HeldNetworks(Engine engine, DockerSettings settings, GroupNetworks networ
             JsonNode running = networks.provide(id, requests.holder(id), names);
             Map<Integer, Integer> ports = new HashMap<>();
             holder.container().portMappings().forEach(port -> ports.put(port.hostPort(), port.containerPort()));
-            new TaskNetwork(spec.records())
-                    .write(
-                            file(running, "/NetworkSettings/SandboxKey"),
-                            file(running, "/ResolvConfPath"),
-                            file(running, "/HostsPath"),
-                            new TaskNetwork.Address(
-                                    Started.of(running, Instant.EPOCH).address(), ports));
+            Started started = Started.of(running, Instant.EPOCH);
+            TaskNetwork network = new TaskNetwork(spec.records());
+            network.writeAtGateway(started.atGateway());
+            network.write(
+                    file(running, "/NetworkSettings/SandboxKey"),
+                    file(running, "/ResolvConfPath"),
+                    file(running, "/HostsPath"),
+                    new TaskNetwork.Address(started.address(), ports));
         } catch (IOException | IllegalArgumentException e) {
             throw new LaunchException("cannot create the task's network: " + e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 package io.slipway.agent.container.docker;
 
 import io.slipway.agent.container.gateway.ClusterAccess;
+import io.slipway.agent.container.gateway.Forward;
 import io.slipway.agent.container.gateway.GatewayServer;
 import io.slipway.agent.container.gateway.Subnet;
 import io.slipway.runtime.files.FileTree;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -40,14 +42,14 @@ public final class SharedGateway {
 
     private @Nullable GatewayContainer container;
     private @Nullable GatewayServer server;
-    private @Nullable Running running;
+    private volatile @Nullable Running running;
     private @Nullable IOException failure;
     private long failedNanos;
     private boolean kept;
     private volatile @Nullable Path socket;
 
     /** @param servesHost whether containers on the network of the engine's machine reach it */
-    record Running(GatewayContainer container, String nameServer, boolean servesHost) {}
+    record Running(GatewayContainer container, GatewayServer server, String nameServer, boolean servesHost) {}
 
     /** @param folder for its files; it exists only while the engine has something of the gateway */
     public SharedGateway(Path folder, ClusterAccess cluster, Clock clock) {
@@ -63,6 +65,11 @@ public final class SharedGateway {
         if (engine.compareAndSet(null, new Engine(agent.socket())) && Files.exists(folder)) {
             keep();
         }
+    }
+
+    /** See {@link GatewayServer#counts}. */
+    public Map<Forward, Forward.Count> counts() {
+        return Optional.ofNullable(running).map(one -> one.server().counts()).orElse(Map.of());
     }
 
     private Engine engine() {
@@ -115,7 +122,7 @@ public final class SharedGateway {
             throw new IOException("it has not connected; see 'docker logs " + gateway.name() + "'");
         }
         LOG.info("containers reach the cluster through {} in {}", gateway.name(), subnet);
-        return new Running(gateway, subnet.gateway(), gateway.virtual() || subnet.isOnThisMachine());
+        return new Running(gateway, started, subnet.gateway(), gateway.virtual() || subnet.isOnThisMachine());
     }
 
     private synchronized void keep() {

@@ -19,17 +19,20 @@ import java.util.Optional;
  * @param id in the engine
  * @param pid of its first process, as the engine sees it
  * @param address on its own network, if this machine reaches that; else empty
+ * @param atGateway its address on the network of the gateway of {@code slipway up}; else empty
  * @param terminal whether its output comes from a terminal, as one stream
  */
-record Started(String id, long pid, Instant at, String address, boolean terminal) {
+record Started(String id, long pid, Instant at, String address, String atGateway, boolean terminal) {
     /** Blocks. */
     static Started of(JsonNode inspected, Instant now) {
         String address = "";
+        String atGateway = "";
         for (Map.Entry<String, JsonNode> named :
                 inspected.at("/NetworkSettings/Networks").properties()) {
             JsonNode network = named.getValue();
-            if (!named.getKey().startsWith(GatewayContainer.PREFIX)
-                    && isOwnAddress(network.path("Gateway").asText(""))) {
+            if (named.getKey().startsWith(GatewayContainer.PREFIX)) {
+                atGateway = network.path("IPAddress").asText("");
+            } else if (isOwnAddress(network.path("Gateway").asText(""))) {
                 address = network.path("IPAddress").asText("");
             }
         }
@@ -38,12 +41,13 @@ record Started(String id, long pid, Instant at, String address, boolean terminal
                 inspected.at("/State/Pid").asLong(),
                 now,
                 address,
+                atGateway,
                 inspected.at("/Config/Tty").asBoolean());
     }
 
     /** The same with the address of the container whose network it uses. */
     Started on(Started holder) {
-        return new Started(id, pid, at, holder.address, terminal);
+        return new Started(id, pid, at, holder.address, holder.atGateway, terminal);
     }
 
     /** Not so if the engine runs in a virtual machine, or without root. */
@@ -80,6 +84,7 @@ record Started(String id, long pid, Instant at, String address, boolean terminal
                 .put("pid", pid)
                 .put("at", at.toEpochMilli())
                 .put("address", address)
+                .put("atGateway", atGateway)
                 .put("terminal", terminal);
     }
 
@@ -89,6 +94,7 @@ record Started(String id, long pid, Instant at, String address, boolean terminal
                 json.path("pid").asLong(),
                 Instant.ofEpochMilli(json.path("at").asLong()),
                 json.path("address").asText(),
+                json.path("atGateway").asText(),
                 json.path("terminal").asBoolean());
     }
 }

@@ -13,6 +13,10 @@ public record Destination(String address, int port, boolean udp) {
         return new Destination(other, port, udp);
     }
 
+    Destination allPorts() {
+        return new Destination(address, 0, false);
+    }
+
     /** Without the protocol. */
     public InetSocketAddress socket() {
         return new InetSocketAddress(address, port);

@@ -6,64 +6,26 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.SocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The gateway's ports. It listens only where something serves, so that other clients are refused. Thread-safe. */
-final class GatewayPorts implements Closeable {
+final class GatewayPorts {
     private static final int BACKLOG = 1024;
     private static final int FLOWS_MAX = 512;
 
     private final SocketAddress cluster;
-    private final Map<Destination, Closeable> open = new HashMap<>();
-    private @Nullable Wire lists;
+    private final Listeners<Destination> open = new Listeners<>(port -> port.udp() ? udp(port) : tcp(port));
 
     GatewayPorts(SocketAddress cluster) {
         this.cluster = cluster;
     }
 
-    /** Opens and closes ports as the cluster says; closes all if it does not answer. Blocks. */
-    synchronized void refresh() throws IOException {
-        try {
-            keep(wanted());
-        } catch (IOException e) {
-            close();
-        }
-    }
-
-    private Set<Destination> wanted() throws IOException {
-        Wire wire = lists == null ? Wire.to(cluster) : lists;
-        lists = wire;
-        wire.send(Wire.LIST);
-        Set<Destination> wanted = new HashSet<>();
-        for (String next = wire.receiveText(); !next.isEmpty(); next = wire.receiveText()) {
-            wanted.add(Destination.parse(next));
-        }
-        return wanted;
-    }
-
-    private void keep(Set<Destination> wanted) throws IOException {
-        for (Map.Entry<Destination, Closeable> port : open.entrySet()) {
-            if (!wanted.contains(port.getKey())) {
-                port.getValue().close();
-            }
-        }
-        open.keySet().retainAll(wanted);
-        wanted.forEach(destination -> open.computeIfAbsent(destination, this::listen));
-    }
-
-    /** Null if it has to be tried again, as for a port that is still being closed. */
-    private @Nullable Closeable listen(Destination destination) {
-        try {
-            return destination.udp() ? udp(destination) : tcp(destination);
-        } catch (IOException e) {
-            return null;
-        }
+    /** Opens these ports, and closes all others. */
+    synchronized void keep(Set<Destination> wanted) throws IOException {
+        open.keep(wanted);
     }
 
     private Closeable tcp(Destination destination) throws IOException {
@@ -126,14 +88,5 @@ final class GatewayPorts implements Closeable {
             }
         });
         return flow;
-    }
-
-    @Override
-    public synchronized void close() throws IOException {
-        keep(Set.of());
-        if (lists != null) {
-            lists.close();
-            lists = null;
-        }
     }
 }

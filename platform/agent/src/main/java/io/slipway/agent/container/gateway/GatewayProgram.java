@@ -1,8 +1,6 @@
 package io.slipway.agent.container.gateway;
 
-import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
-import com.sun.jna.NativeLong;
 import io.slipway.agent.container.ResolverFile;
 import io.slipway.runtime.time.Pause;
 import java.io.IOException;
@@ -22,6 +20,7 @@ import java.util.stream.Stream;
 public final class GatewayProgram {
     private static final Duration REFRESH = Duration.ofMillis(250);
     private static final int DNS_PORT = 53;
+    private static final int NEW_ADDRESS = 20;
 
     private GatewayProgram() {}
 
@@ -40,12 +39,12 @@ public final class GatewayProgram {
                 ? UnixDomainSocketAddress.of(arguments[1])
                 : new InetSocketAddress(InetAddress.getByName(arguments[1]), Integer.parseInt(arguments[2]));
         takeAddresses(subnet.standIns());
-        GatewayPorts ports = new GatewayPorts(cluster);
         String upstream = ResolverFile.values("nameserver").stream().findFirst().orElse("127.0.0.1");
-        new GatewayDns(cluster, new InetSocketAddress(upstream, DNS_PORT), ports)
-                .listen(new InetSocketAddress(subnet.gateway(), DNS_PORT));
+        Gateway gateway = new Gateway(
+                cluster, new InetSocketAddress(upstream, DNS_PORT), DNS_PORT, new GatewayNat(subnet)::apply);
+        gateway.serveNames(subnet.gateway());
         while (true) {
-            ports.refresh();
+            gateway.refresh();
             Pause.sleep(REFRESH);
         }
     }
@@ -57,26 +56,10 @@ public final class GatewayProgram {
      * @see <a href="https://man7.org/linux/man-pages/man7/rtnetlink.7.html">rtnetlink(7)</a>
      */
     private static void takeAddresses(Subnet range) throws IOException {
-        ByteBuffer message = ByteBuffer.allocate(32).order(ByteOrder.nativeOrder());
-        message.putInt(message.capacity()).putShort((short) 20); // RTM_NEWADDR
-        message.putShort((short) 0x505).putLong(0); // request, acknowledge, replace, create
-        message.put((byte) 2).put((byte) range.bits()).putShort((short) 0).putInt(1); // IPv4, the first interface
-        message.putShort((short) 8).putShort((short) 2); // IFA_LOCAL
-        message.order(ByteOrder.BIG_ENDIAN).putInt(range.base() + 1).order(ByteOrder.nativeOrder());
-        int socket = call("socket", 16, 3, 0); // AF_NETLINK, SOCK_RAW, NETLINK_ROUTE
-        call("write", socket, message.array(), new NativeLong(message.capacity()));
-        call("read", socket, message.array(), new NativeLong(message.capacity()));
-        call("close", socket);
-        if (message.getInt(16) != 0) {
-            throw new IOException("cannot take the addresses " + range + ": errno " + -message.getInt(16));
-        }
-    }
-
-    private static int call(String function, Object... arguments) throws IOException {
-        int result = NativeLibrary.getProcess().getFunction(function).invokeInt(arguments);
-        if (result < 0) {
-            throw new IOException(function + " failed with errno " + Native.getLastError());
-        }
-        return result;
+        ByteBuffer head = ByteBuffer.allocate(8).order(ByteOrder.nativeOrder());
+        head.put(Netlink.IPV4).put((byte) range.bits()).putShort((short) 0).putInt(1); // the first interface
+        Attributes local = Attributes.NONE.with(2, range.base() + 1); // IFA_LOCAL
+        Netlink.ROUTE.send(
+                List.of(Netlink.message(NEW_ADDRESS, Netlink.CREATE | Netlink.REPLACE, head.array(), local)));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.agent.container.gateway;
 
+import io.slipway.runtime.text.ClusterDomains;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -12,20 +13,34 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the requests of a gateway, in the cluster's process. Thread-safe. */
 public final class GatewayServer implements Closeable {
     private static final int FLOW_IDLE_MS = 30_000;
     private static final int BACKLOG = 1024;
+    private static final int REPORT_SECONDS = 3;
 
     private final ClusterAccess cluster;
     private final ServerSocketChannel server;
     private final StandIns standIns;
     private final Subnet subnet;
     private volatile boolean contact;
+    private volatile String fault = "";
+    private volatile Set<String> nameServers = Set.of();
+
+    /** The report on the next plan, while somebody waits for it. */
+    private final AtomicReference<@Nullable CompletableFuture<GatewayReport>> awaited = new AtomicReference<>();
 
     /**
      * Starts it.
@@ -66,42 +81,108 @@ public final class GatewayServer implements Closeable {
         return contact;
     }
 
+    /** Why the gateway's forwards do not work. */
+    public Optional<String> fault() {
+        return Optional.of(fault).filter(text -> !text.isEmpty());
+    }
+
+    /** The address of the name server for the group with this domain. Blocks until the gateway listens there. */
+    public String nameServer(String domain) {
+        String address = standIns.assign(domain, this::inUse);
+        if (!nameServers.contains(address)) {
+            GatewayReport unused = nextReport();
+        }
+        return address;
+    }
+
+    /** The connections once the present forwards are in effect; none if the gateway does not answer. Blocks. */
+    public Map<Forward, Forward.Count> counts() {
+        Map<Forward, Forward.Count> counts = new HashMap<>();
+        if (!plan(false).forwards().isEmpty()) {
+            nextReport()
+                    .counts()
+                    .forEach(
+                            (forward, count) -> standIns.original(forward.from().address())
+                                    .ifPresent(original -> counts.put(forward.at(original), count)));
+        }
+        return counts;
+    }
+
+    private GatewayReport nextReport() {
+        CompletableFuture<GatewayReport> own = new CompletableFuture<>();
+        return Objects.requireNonNullElse(awaited.compareAndExchange(null, own), own)
+                .completeOnTimeout(GatewayReport.NONE, REPORT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
     private void serve(Wire gateway) throws IOException {
         String[] request = gateway.receiveText().split(" ", -1);
         switch (request[0]) {
-            case Wire.LIST -> list(gateway);
+            case Wire.PLAN -> sendPlans(gateway);
             case Wire.RESOLVE ->
                 gateway.send(cluster.respond(
-                        gateway.receive(), Boolean.parseBoolean(request[2]), address -> seenBy(request[1], address)));
+                        gateway.receive(),
+                        Boolean.parseBoolean(request[2]),
+                        request[3],
+                        address -> seenBy(request[1], address)));
             case Wire.CONNECT -> connect(gateway, Destination.parse(request[1]));
             default -> throw new IOException("unknown request " + request[0]);
         }
     }
 
     /** The gateway repeats its request on this connection. */
-    private void list(Wire gateway) throws IOException {
-        contact = true;
+    private void sendPlans(Wire gateway) throws IOException {
         do {
-            for (Destination destination : cluster.destinations()) {
-                Optional<String> standIn = standIns.of(destination.address());
-                if (standIn.isPresent()) {
-                    gateway.send(destination.at(standIn.get()).toString());
-                }
+            CompletableFuture<GatewayReport> waiting = awaited.getAndSet(null);
+            GatewayPlan plan = plan(waiting != null);
+            plan.send(gateway);
+            GatewayReport report = GatewayReport.receive(gateway);
+            fault = report.fault();
+            nameServers = plan.groups().keySet();
+            contact = true;
+            if (waiting != null) {
+                waiting.complete(report);
             }
-            gateway.send("");
-        } while (gateway.receiveText().equals(Wire.LIST) && server.isOpen());
+        } while (gateway.receiveText().equals(Wire.PLAN) && server.isOpen());
+    }
+
+    /** It has only the addresses that containers have looked up. */
+    private GatewayPlan plan(boolean counts) {
+        Map<String, String> own = standIns.all();
+        GatewayPlan plan = new GatewayPlan(new HashSet<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), counts);
+        cluster.destinations()
+                .forEach(port -> Optional.ofNullable(own.get(port.address()))
+                        .map(port::at)
+                        .ifPresent(plan.relayed()::add));
+        cluster.forwards()
+                .forEach((forward, weight) -> Optional.ofNullable(
+                                own.get(forward.from().address()))
+                        .ifPresent(standIn -> plan.forwards().put(forward.at(standIn), weight)));
+        cluster.names().forEach((name, address) -> plan.names().put(name, own.getOrDefault(address, "")));
+        own.forEach((original, standIn) -> {
+            if (ClusterDomains.contain(original)) {
+                plan.groups().put(standIn, original);
+            }
+        });
+        return plan;
+    }
+
+    private Set<String> inUse() {
+        Set<String> used = new HashSet<>();
+        cluster.destinations().forEach(port -> used.add(port.address()));
+        cluster.forwards().keySet().forEach(forward -> used.add(forward.from().address()));
+        cluster.names().forEach((name, address) -> used.addAll(Set.of(name.domain(), address)));
+        return used;
     }
 
     /** A container on this machine's network needs no gateway to reach loopback, and so reaches all its ports. */
     private String seenBy(String client, String address) {
         boolean loopback = address.startsWith("127.") || address.equals("0.0.0.0");
-        return address.contains(":") || (loopback && client.equals(subnet.engine()) && subnet.isOnThisMachine())
+        return address.contains(":")
+                        || subnet.contains(address)
+                        || (loopback && client.equals(subnet.engine()) && subnet.isOnThisMachine())
                 ? address
-                : standIns.assign(
-                        address,
-                        () -> cluster.destinations().stream()
-                                .map(Destination::address)
-                                .collect(Collectors.toSet()));
+                : standIns.assign(address, this::inUse);
     }
 
     private void connect(Wire gateway, Destination wanted) throws IOException {

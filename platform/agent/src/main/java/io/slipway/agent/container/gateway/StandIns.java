@@ -5,15 +5,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The gateway's address for each one of the cluster that a container has looked up. They are kept in a file, because
- * containers outlive this process and may never look a name up again. Thread-safe; blocks.
+ * The gateway's address for each one of the cluster that a container has looked up, and for the name server of each
+ * group's domain. They are kept in a file, because containers outlive this process and may never look a name up again.
+ * Thread-safe; blocks.
  */
 final class StandIns {
     private final Subnet range;
@@ -50,6 +53,13 @@ final class StandIns {
             WholeFile.writeText(file, String.join("\n", originals));
         }
         return of(original).orElseThrow();
+    }
+
+    /** The stand-ins by their originals. */
+    synchronized Map<String, String> all() {
+        Map<String, String> all = new HashMap<>();
+        originals.forEach(original -> all.put(original, range.address(all.size() + 1)));
+        return all;
     }
 
     synchronized Optional<String> of(String original) {

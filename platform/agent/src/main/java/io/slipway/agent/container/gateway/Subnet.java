@@ -18,9 +18,18 @@ public record Subnet(int base, int bits) {
             throw new IllegalArgumentException("the engine's network is '" + text + "'; expected IPv4 with at least 128"
                     + " addresses. Change its default-address-pools");
         }
-        int[] parts =
-                Stream.of(text.split("[./]", -1)).mapToInt(Integer::parseInt).toArray();
-        return new Subnet(parts[0] << 24 | parts[1] << 16 | parts[2] << 8 | parts[3], parts[4]);
+        String[] parts = text.split("/", -1);
+        return new Subnet(number(parts[0]), Integer.parseInt(parts[1]));
+    }
+
+    static int number(String address) {
+        return Stream.of(address.split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .reduce(0, (high, low) -> high << 8 | low);
+    }
+
+    boolean contains(String address) {
+        return (number(address) & -size()) == base;
     }
 
     /** The address of the engine's machine. */
@@ -56,8 +65,12 @@ public record Subnet(int base, int bits) {
     }
 
     String address(int index) {
+        return text(base + index);
+    }
+
+    static String text(int address) {
         return IntStream.of(24, 16, 8, 0)
-                .mapToObj(shift -> String.valueOf(((base + index) >>> shift) & 0xff))
+                .mapToObj(shift -> String.valueOf((address >>> shift) & 0xff))
                 .collect(Collectors.joining("."));
     }
 

@@ -14,7 +14,9 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
@@ -23,10 +25,10 @@ import java.util.concurrent.Semaphore;
  * thread may read while another writes. Blocks.
  */
 record Wire(SocketChannel channel) implements Closeable {
-    /** Asks for the gateway's destinations: one message each, and an empty one. */
-    static final String LIST = "list";
+    /** Asks for a {@link GatewayPlan}, which a {@link GatewayReport} follows. */
+    static final String PLAN = "plan";
 
-    /** With the client's address and whether it uses TCP. A query and its response follow. */
+    /** With the client's address, whether it uses TCP, and its group's domain. A query and its response follow. */
     static final String RESOLVE = "resolve";
 
     /** With a destination. A stream follows, or datagrams as messages. */
@@ -93,6 +95,23 @@ record Wire(SocketChannel channel) implements Closeable {
                 .putChar((char) message.length)
                 .put(message)
                 .flip());
+    }
+
+    /** Sends one message for each line, and an empty one. */
+    void sendLines(List<String> lines) throws IOException {
+        for (String line : lines) {
+            send(line);
+        }
+        send("");
+    }
+
+    /** Returns the words of each line. */
+    List<String[]> receiveLines() throws IOException {
+        List<String[]> lines = new ArrayList<>();
+        for (String next = receiveText(); !next.isEmpty(); next = receiveText()) {
+            lines.add(next.split(" ", -1));
+        }
+        return lines;
     }
 
     String receiveText() throws IOException {

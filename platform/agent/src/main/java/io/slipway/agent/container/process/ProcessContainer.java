@@ -61,6 +61,7 @@ final class ProcessContainer implements Container {
     private final boolean terminal;
     private final Instant started;
     private final Optional<TaskNetwork.Address> address;
+    private final Optional<String> atGateway;
     private final Duration period;
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final AtomicBoolean checking = new AtomicBoolean();
@@ -95,6 +96,7 @@ final class ProcessContainer implements Container {
         this.records = new SupervisorFiles(spec.records());
         this.recorded = recorded;
         this.address = new TaskNetwork(spec.records()).address();
+        this.atGateway = new TaskNetwork(spec.records()).atGateway();
         this.sameBoot = recorded.bootId().equals(runtime.table().bootId());
         // If the task ended while no agent watched, its id may by now be that of a stranger's session.
         boolean ownsId = !recovered || (sameBoot && runtime.table().alive(recorded.task(), recorded.taskStart()));
@@ -115,6 +117,11 @@ final class ProcessContainer implements Container {
     @Override
     public Optional<InetSocketAddress> direct(int port) {
         return address.map(own -> own.of(port));
+    }
+
+    @Override
+    public Optional<String> atGateway() {
+        return atGateway;
     }
 
     @Override

@@ -80,4 +80,16 @@ public record TaskNetwork(Path records) {
                                 .collect(Collectors.toMap(
                                         ports -> Integer.valueOf(ports[0]), ports -> Integer.valueOf(ports[1])))));
     }
+
+    /** Keeps its address on the network of the gateway of {@code slipway up}, unless that is empty. */
+    public void writeAtGateway(String address) throws IOException {
+        if (!address.isEmpty()) {
+            WholeFile.replace(records.resolve("at-gateway"), address);
+        }
+    }
+
+    Optional<String> atGateway() throws IOException {
+        Path file = records.resolve("at-gateway");
+        return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    }
 }

@@ -2,6 +2,7 @@ package io.slipway.agent.container.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.time.Pause;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
@@ -12,11 +13,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +41,9 @@ class GatewayTest implements ClusterAccess {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final Subnet SUBNET = Subnet.parse("127.77.0.0/24");
 
+    private static final String SHOP = "shop.mesos";
+    private static final Forward FORWARD = new Forward(new Destination("11.1.1.1", 0, false), "127.77.0.64", 0);
+
     @TempDir
     Path folder;
 
@@ -46,15 +51,29 @@ class GatewayTest implements ClusterAccess {
     private final int port = Ports.free();
     private final DatagramSocket peer = new DatagramSocket(0, LOOPBACK);
     private final ServerSocketChannel channel = GatewayServer.atLoopback();
-    private final GatewayPorts ports = new GatewayPorts(channel.getLocalAddress());
-    private final GatewayDns dns =
-            new GatewayDns(channel.getLocalAddress(), (InetSocketAddress) peer.getLocalSocketAddress(), ports);
+    private final int dnsPort = Ports.free();
+    private volatile GatewayPlan applied = GatewayPlan.EMPTY;
+    private final Gateway gateway =
+            new Gateway(channel.getLocalAddress(), (InetSocketAddress) peer.getLocalSocketAddress(), dnsPort, plan -> {
+                applied = plan;
+                return new GatewayReport(
+                        "",
+                        plan.forwards().keySet().stream()
+                                .collect(Collectors.toMap(one -> one, one -> new Forward.Count(1, 2))));
+            });
+    private GatewayServer server;
 
     GatewayTest() throws IOException {}
 
     @BeforeEach
     void start() throws IOException {
-        GatewayServer unused = new GatewayServer(this, channel, SUBNET, folder.resolve("addresses"));
+        server = new GatewayServer(this, channel, SUBNET, folder.resolve("addresses"));
+        Wire.start(gateway, () -> {
+            while (!peer.isClosed()) {
+                gateway.refresh();
+                Pause.unlessInterrupted(Duration.ofMillis(20));
+            }
+        });
         Wire.start(peer, () -> {
             DatagramPacket packet = new DatagramPacket(new byte[999], 999);
             while (true) {
@@ -66,13 +85,13 @@ class GatewayTest implements ClusterAccess {
 
     @AfterEach
     void close() throws IOException {
-        ports.close();
+        gateway.close();
         channel.close();
         peer.close();
     }
 
     @Override
-    public byte[] respond(byte[] query, boolean tcp, UnaryOperator<String> replacement) {
+    public byte[] respond(byte[] query, boolean tcp, String domain, UnaryOperator<String> replacement) {
         return replacement.apply("11.1.1.1").getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -86,14 +105,35 @@ class GatewayTest implements ClusterAccess {
         return Optional.ofNullable(served.get(destination));
     }
 
+    @Override
+    public Map<ShortName, String> names() {
+        return Map.of(new ShortName("api.test", SHOP), "11.1.1.1", new ShortName("new.test", SHOP), "11.1.1.2");
+    }
+
+    @Override
+    public Map<Forward, Integer> forwards() {
+        return Map.of(FORWARD, 7);
+    }
+
+    private byte[] ask(String domain, String name) throws IOException {
+        try (Wire wire = Wire.to(new InetSocketAddress(server.nameServer(domain), dnsPort));
+                DatagramSocket client = new DatagramSocket(0, LOOPBACK)) {
+            client.setSoTimeout(60_000);
+            client.send(new DatagramPacket(
+                    query(name), query(name).length, wire.channel().getRemoteAddress()));
+            DatagramPacket answer = new DatagramPacket(new byte[999], 999);
+            client.receive(answer);
+            return Wire.content(answer);
+        }
+    }
+
     private static byte[] query(String name) {
         return ("\0".repeat(12) + name + "\0\0\1\0\1").getBytes(StandardCharsets.US_ASCII);
     }
 
     private InetSocketAddress lookUp(boolean udp, int target) throws IOException {
         served.put(new Destination("11.1.1.1", port, udp), new InetSocketAddress(LOOPBACK, target));
-        return new InetSocketAddress(
-                new String(dns.respond(query("\2db\5MESOS"), LOOPBACK, false), StandardCharsets.US_ASCII), port);
+        return new InetSocketAddress(new String(ask(SHOP, "\2db\5MESOS"), StandardCharsets.US_ASCII), port);
     }
 
     @Test
@@ -105,7 +145,7 @@ class GatewayTest implements ClusterAccess {
                         SocketChannel.open(lookUp(false, task.getLocalPort())).socket();
                 Socket accepted = task.accept()) {
             served.clear();
-            ports.refresh();
+            gateway.refresh();
 
             for (List<Socket> way : List.of(List.of(client, accepted), List.of(accepted, client))) {
                 Wire.start(
@@ -132,11 +172,26 @@ class GatewayTest implements ClusterAccess {
     }
 
     @Test
-    void otherNamesResolveWhileTheClusterIsStopped() throws IOException {
-        GatewayDns alone = new GatewayDns(UnixDomainSocketAddress.of(folder.resolve("no")), dns.upstream(), ports);
+    void anAliasLeadsOutsideOnlyForOtherGroupsEvenWhileTheClusterIsStopped() throws IOException {
+        assertThat(ask(SHOP, "\3api\4test")).asString().isEqualTo("127.77.0.130");
+        assertThat(ask("bank.mesos", "\3api\4test")).isEqualTo(query("\3api\4test"));
+        server.close();
+        gateway.refresh();
+        assertThat(ask(SHOP, "\3api\4test")).endsWith(127, 77, 0, 130);
+        assertThat(ask(SHOP, "\3api\4test\4shop\5mesos")).endsWith(127, 77, 0, 130);
+        assertThat(ask(SHOP, "\3new\4test")).startsWith(0, 0, 0x80, 0x82);
+        assertThat(ask(SHOP, "\3www\4test")).isEqualTo(query("\3www\4test"));
+        assertThat(ask(SHOP, "\2db\5mesos")).startsWith(0, 0, 0x80, 0x83);
+    }
 
-        assertThat(alone.respond(query("\3www\4test"), LOOPBACK, false)).isEqualTo(query("\3www\4test"));
-        assertThat(alone.respond(query("\2db\5mesos"), LOOPBACK, false)).startsWith(0, 0, 0x80, 0x83);
+    @Test
+    void aForwardIsInEffectWithTheAnswerAndYieldsToRelayedPorts() throws IOException {
+        assertThat(server.counts()).isEmpty();
+        String standIn = lookUp(true, peer.getLocalPort()).getHostString();
+        assertThat(applied.forwards()).isEqualTo(Map.of(FORWARD.at(standIn), 7));
+        assertThat(applied.ends(new Destination(standIn, port, false))).containsExactly(FORWARD.container());
+        assertThat(applied.ends(new Destination(standIn, port, true))).containsExactly(standIn);
+        assertThat(server.counts()).isEqualTo(Map.of(FORWARD, new Forward.Count(1, 2)));
     }
 
     @Test

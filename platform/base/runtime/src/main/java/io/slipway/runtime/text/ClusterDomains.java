@@ -20,9 +20,11 @@ public final class ClusterDomains {
             MESOS,
             "agentip.dcos.thisdcos.directory",
             "autoip.dcos.thisdcos.directory",
+            "containerip.dcos.thisdcos.directory",
             "dcos.thisdcos.directory",
             "agentip.dcos.thisdcos.global",
             "autoip.dcos.thisdcos.global",
+            "containerip.dcos.thisdcos.global",
             "dcos.thisdcos.global");
 
     /** What every {@code no_proxy} in a cluster needs. */
@@ -46,7 +48,9 @@ public final class ClusterDomains {
                 IntStream.range(0, MASTERS_MAX).mapToObj(number -> "master" + number));
         return Stream.concat(
                         labels.map(label -> label + "." + MESOS),
-                        ZONES.stream().filter(zone -> !zone.equals(MESOS)).map(zone -> "*." + zone))
+                        ZONES.stream()
+                                .filter(zone -> !zone.equals(MESOS) && !zone.startsWith("containerip."))
+                                .map(zone -> "*." + zone))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.runtime.text;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class ShortNames {
     /** The label with the short names of an app or pod, separated by commas. */
     public static final String LABEL = "SLIPWAY_SHORT_NAMES";
+
+    /** The variable with the resolver's option {@code ndots}, for the tasks of a group whose names have dots. */
+    public static final String NDOTS_VARIABLE = "SLIPWAY_NDOTS";
 
     /** Stands in place of a framework's name. */
     public static final String SUFFIX = ".slipway-group";
@@ -51,6 +55,11 @@ public final class ShortNames {
     /** The group of an absolute id; empty for the root. */
     public static String groupOf(String id) {
         return id.substring(0, Math.max(0, id.lastIndexOf('/')));
+    }
+
+    /** The group whose names the task with these variables sees. */
+    public static String groupOfTask(Map<String, String> variables) {
+        return variables.getOrDefault("SLIPWAY_GROUP", groupOf(variables.getOrDefault("MARATHON_APP_ID", "")));
     }
 
     /**

@@ -81,6 +81,7 @@ public final class LaunchPlan {
     private final Map<PathId, TaskFactory> factories = new HashMap<>();
     private final Map<PathId, Boolean> enforcing = new HashMap<>();
     private final Map<PathId, Resources> resources = new HashMap<>();
+    private final DottedNames dottedNames = new DottedNames();
     private final Allowances allowances = new Allowances();
     private final Set<PathId> deferred = new TreeSet<>();
     private int next;
@@ -353,13 +354,13 @@ public final class LaunchPlan {
             if (factory.isGroup()) {
                 List<TaskInfo> group = factory.group(instance, spec);
                 operations.add(new Call.Operation.LaunchGroup(IntStream.range(0, group.size())
-                        .mapToObj(i -> access.mount(group.get(i), app, i))
+                        .mapToObj(i -> access.mount(dottedNames.addTo(group.get(i), core.root()), app, i))
                         .toList()));
                 run = run.with(group.stream()
                         .map(task -> PodTask.staging(task.name(), task.healthCheck() != null, builder.now()))
                         .toList());
             } else {
-                TaskInfo own = factory.task(spec);
+                TaskInfo own = dottedNames.addTo(factory.task(spec), core.root());
                 tasks.add(instance.isPaused() ? TaskFactory.idle(own) : access.mount(own, app, 0));
             }
             launched(builder, app, instance, run);

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.AppHealthCheck.Protocol;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.Fetch;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.Network;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
@@ -279,5 +280,22 @@ class TaskFactoryTest {
                         "http://127.0.0.1:7070",
                         false,
                         List.of()));
+    }
+
+    @Test
+    void onlyTheTasksOfAGroupWithDottedAliasesSearchItForNamesWithDots() {
+        TaskInfo task = task(app().build());
+        Map<String, String> alias = Map.of("SLIPWAY_SHORT_NAMES", "mock,api.example.com");
+        Group root = Group.empty(PathId.ROOT, Instant.EPOCH)
+                .withApp(
+                        app().id(PathId.absolute("/shop/sub/mock"))
+                                .labels(alias)
+                                .build(),
+                        Instant.EPOCH)
+                .withApp(app().id(PathId.absolute("/shop/example.com")).build(), Instant.EPOCH);
+        assertThat(new DottedNames().addTo(task, root)).isEqualTo(task);
+        root = root.withApp(
+                app().id(PathId.absolute("/shop/mock")).labels(alias).build(), Instant.EPOCH);
+        assertThat(new DottedNames().addTo(task, root).command().environment()).contains(entry("SLIPWAY_NDOTS", "3"));
     }
 }

@@ -18,6 +18,7 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.time.Clock;
+import io.slipway.topology.network.plan.Cidr;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -229,7 +230,19 @@ final class MasterEntries implements Change.Listener {
                         task.agentId().value(),
                         discovery == null ? null : announced(discovery),
                         hostPorts(task))
+                .in(ownAddress(task))
                 .with(framework.equals(TaskLabels.MARATHON) ? listed(zone, key, task) : Entry.Listed.ALWAYS));
+    }
+
+    /** A task of a pod has the mappings of the whole pod. */
+    private static Optional<Entry.OwnAddress> ownAddress(Task task) {
+        return Optional.of(task.address())
+                .filter(Cidr::isAddress)
+                .map(address -> new Entry.OwnAddress(
+                        address,
+                        Stream.ofNullable(task.info().container())
+                                .flatMap(container -> container.portMappings().stream())
+                                .anyMatch(mapping -> mapping.hostPort() > 0)));
     }
 
     private Entry.Listed listed(Zone zone, String key, Task task) {

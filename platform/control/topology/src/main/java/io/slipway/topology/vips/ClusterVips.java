@@ -23,6 +23,7 @@ import io.slipway.vips.NodeVips;
 import io.slipway.vips.VipsApi;
 import io.slipway.vips.copy.VipChanges;
 import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipPlanner;
 import io.slipway.vips.table.VipTable;
 import java.time.Duration;
@@ -91,7 +92,7 @@ public final class ClusterVips {
             Supplier<ContainerReach> reach) {
         ClusterVips vips = new ClusterVips(context, names.directory(), scheduler, networks, reach);
         EventLoop.Timer timer = context.loop().every(TICK, () -> vips.tick(names.leads(), own.table()));
-        return Started.serving(new VipsApi(vips.changes, () -> Optional.of(own)))
+        return Started.serving(new VipsApi(vips.changes, () -> Optional.of(own), vips::shown))
                 .withHealth(() -> vips.withRefusals(own.health()))
                 .withClose(() -> {
                     timer.cancel();
@@ -99,9 +100,29 @@ public final class ClusterVips {
                 });
     }
 
+    /** Nobody has switched all ports on for {@code slipway up}, so it lists them only for apps that ask for them. */
+    private VipTable shown(VipTable table) {
+        ContainerReach present = reach.get();
+        if (present.direct() || !present.allPorts()) {
+            return table;
+        }
+        Set<String> asking = feed.apps().values().stream()
+                .map(AppEndpoints::app)
+                .filter(app -> "true".equals(app.labels().get("SLIPWAY_ALL_PORTS")))
+                .map(app -> VipLabel.owner(app.id(), app.labels()))
+                .collect(Collectors.toSet());
+        return new VipTable(
+                PersistentMap.copyOf(table.vips().values().stream()
+                        .filter(vip -> !vip.isWhole() || asking.contains(vip.owner()))
+                        .collect(Collectors.toMap(Vip::key, vip -> vip))),
+                table.problems().stream()
+                        .filter(problem -> !problem.label().endsWith(":*") || asking.contains(problem.owner()))
+                        .toList());
+    }
+
     /** Refused labels are problems of their apps, and leave the node healthy. */
     private UnitHealth withRefusals(UnitHealth own) {
-        return own.withProblems(changes.table().orElse(VipTable.EMPTY).problems().stream()
+        return own.withProblems(changes.table().map(this::shown).orElse(VipTable.EMPTY).problems().stream()
                 .map(one -> Problem.warning(
                                 "vip-refused",
                                 one.owner(),

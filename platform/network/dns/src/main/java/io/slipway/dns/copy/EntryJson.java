@@ -39,7 +39,8 @@ final class EntryJson {
             String agentId,
             @Nullable List<Entry.Port> announced,
             List<Integer> hostPorts,
-            Optional<Entry.Listed> listed) {
+            Optional<Entry.Listed> listed,
+            Optional<Entry.OwnAddress> container) {
         static SentTask of(Entry.Task it) {
             return new SentTask(
                     it.frameworkId(),
@@ -49,12 +50,14 @@ final class EntryJson {
                     it.agentId(),
                     it.announced(),
                     it.hostPorts(),
-                    Optional.of(it.listed()).filter(listed -> listed != Entry.Listed.ALWAYS));
+                    Optional.of(it.listed()).filter(listed -> listed != Entry.Listed.ALWAYS),
+                    it.container());
         }
 
         Entry.Task task() {
             return new Entry.Task(frameworkId, id, framework, name, agentId, announced, hostPorts)
-                    .with(listed.orElse(Entry.Listed.ALWAYS));
+                    .with(listed.orElse(Entry.Listed.ALWAYS))
+                    .in(container);
         }
     }
 

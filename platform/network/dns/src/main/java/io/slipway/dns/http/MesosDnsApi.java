@@ -8,6 +8,7 @@ import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.copy.ZoneFeed;
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.View;
 import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.dns.source.MasterNames;
@@ -141,7 +142,8 @@ public final class MesosDnsApi implements HttpHandler {
                 .map(origin -> "." + origin + ".")
                 .filter(absolute::endsWith)
                 .findFirst()
-                .map(suffix -> absolute.substring(0, absolute.length() - suffix.length()))
+                .map(suffix -> View.ofZone(suffix.substring(1))
+                        .mark(absolute.substring(0, absolute.length() - suffix.length())))
                 .orElse("");
     }
 

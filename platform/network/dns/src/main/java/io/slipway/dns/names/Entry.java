@@ -142,6 +142,9 @@ public sealed interface Entry {
     /** @param name may be empty */
     record Port(int number, String name, String protocol) {}
 
+    /** A task's place on the container network, and whether ports of its agent lead there. */
+    record OwnAddress(String address, boolean mapsPorts) {}
+
     /**
      * A task that runs and is not unhealthy.
      *
@@ -160,7 +163,8 @@ public sealed interface Entry {
             @Nullable List<Port> announced,
             List<Integer> hostPorts,
             String unique,
-            Listed listed)
+            Listed listed,
+            Optional<OwnAddress> container)
             implements OnAgent {
         static final String KEYS = "task/";
 
@@ -188,14 +192,21 @@ public sealed interface Entry {
                     announced,
                     hostPorts,
                     Labels.unique(id, agentId),
-                    Listed.ALWAYS);
+                    Listed.ALWAYS,
+                    Optional.empty());
         }
 
         /** A copy. */
         public Task with(Listed other) {
             return other == listed
                     ? this
-                    : new Task(frameworkId, id, framework, name, agentId, announced, hostPorts, unique, other);
+                    : new Task(
+                            frameworkId, id, framework, name, agentId, announced, hostPorts, unique, other, container);
+        }
+
+        /** A copy. */
+        public Task in(Optional<OwnAddress> other) {
+            return new Task(frameworkId, id, framework, name, agentId, announced, hostPorts, unique, listed, other);
         }
 
         /** The key of the task with these ids. */

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the records of a name by taking it apart. */
-record Lookup(Zone zone) {
+record Lookup(Zone zone, View view) {
     private static final Pattern SERVICE = Pattern.compile("_(.+?)\\._(tcp|udp)\\.(.+)");
     private static final Pattern BELOW_PROTOCOL = Pattern.compile("(?:_?(.+?)\\.)?_(?:tcp|udp)\\.(.+)");
     private static final Pattern CANONICAL = Pattern.compile("(.+)-([a-z0-9]{5}-[a-z0-9]+)");
@@ -107,7 +107,15 @@ record Lookup(Zone zone) {
                     ? all
                     : Stream.concat(all, services(stem.substring(port + 2), stem.substring(0, port), service, onAgent));
         }
-        return addresses(named(name).flatMap(task -> agentOf(task).stream()));
+        return named(name)
+                .flatMap(
+                        task -> view
+                                .address(task)
+                                .filter(any -> !onAgent)
+                                .map(List::of)
+                                .orElseGet(() -> zone.addresses(task))
+                                .stream())
+                .map(Answer.Address::new);
     }
 
     private Stream<Entry.Task> named(String name) {

@@ -184,12 +184,15 @@ public final class Zone {
 
     /** The records of a name, each once. Empty if the name does not exist; an empty list if only names below it do. */
     public Optional<List<Answer>> find(String name) {
-        return new Lookup(this).find(name);
+        View view = View.ofMarked(name);
+        return new Lookup(this, view).find(view.unmark(name));
     }
 
     /** The tasks whose addresses a name has. */
     public List<Entry.Task> tasksAt(String name) {
-        return new Lookup(this).tasksAt(name).toList();
+        return new Lookup(this, View.AGENTIP)
+                .tasksAt(View.ofMarked(name).unmark(name))
+                .toList();
     }
 
     /** The records of a task that it {@link #lists}, by their names. */
@@ -198,7 +201,7 @@ public final class Zone {
         if (entries.get(Entry.Agent.key(task.agentId())) instanceof Entry.Agent agent) {
             alone = alone.with(agent).with(new Entry.Host(agent.host(), addresses(agent.host())));
         }
-        Lookup lookup = new Lookup(alone);
+        Lookup lookup = new Lookup(alone, View.AGENTIP);
         Map<String, List<Answer>> records = new LinkedHashMap<>();
         TaskNames.all(task)
                 .forEach(name ->

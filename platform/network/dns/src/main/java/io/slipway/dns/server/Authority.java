@@ -2,6 +2,7 @@ package io.slipway.dns.server;
 
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Zone;
+import io.slipway.dns.source.Found;
 import io.slipway.dns.source.Names;
 import io.slipway.runtime.time.Clock;
 import java.net.Inet4Address;
@@ -43,16 +44,19 @@ record Authority(Name origin, Names names, Clock clock) {
             return CompletableFuture.completedFuture(reply(true, wanted(apex.stream(), question), List.of()));
         }
         String relative = name.relativize(origin).toString().toLowerCase(Locale.ROOT);
-        return names.find(relative).thenApply(found -> {
-            List<Record> answer = wanted(found.answers().stream().map(one -> record(name, one)), question);
-            List<Record> additional = new ArrayList<>();
-            if (!answer.isEmpty()) {
-                found.targets()
-                        .forEach((target, addresses) ->
-                                addresses.forEach(one -> additional.add(record(absolute(target), one))));
-            }
-            return reply(found.exists(), answer, additional);
-        });
+        return names.find(relative).thenApply(found -> answer(question, found));
+    }
+
+    Reply answer(Record question, Found found) {
+        Name name = question.getName();
+        List<Record> answer = wanted(found.answers().stream().map(one -> record(name, one)), question);
+        List<Record> additional = new ArrayList<>();
+        if (!answer.isEmpty()) {
+            found.targets()
+                    .forEach((target, addresses) ->
+                            addresses.forEach(one -> additional.add(record(absolute(target), one))));
+        }
+        return reply(found.exists(), answer, additional);
     }
 
     private static List<Record> wanted(Stream<Record> records, Record question) {

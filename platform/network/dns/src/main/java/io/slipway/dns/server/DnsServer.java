@@ -130,10 +130,11 @@ public final class DnsServer implements AutoCloseable {
     /**
      * Responds to a query that this process has received for a client in another network.
      *
+     * @param group the client's short names; other names outside the cluster are refused
      * @param replacement the address that the client gets for one of the cluster
      */
-    public CompletableFuture<byte[]> relay(byte[] query, boolean tcp, UnaryOperator<String> replacement) {
-        return responder().relay(query, tcp, replacement);
+    public CompletableFuture<byte[]> relay(byte[] query, boolean tcp, Names group, UnaryOperator<String> replacement) {
+        return responder().relay(query, tcp, group, replacement);
     }
 
     /** Created by the first query, so that a node starts without loading the library. */

@@ -1,5 +1,6 @@
 package io.slipway.dns.server;
 
+import io.slipway.dns.source.Names;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,15 +48,16 @@ final class Responder {
 
     /** Never fails; no bytes if there is to be no response. */
     CompletableFuture<byte[]> respond(byte[] bytes, InetAddress client, boolean tcp) {
-        return respond(bytes, client, tcp, zones);
+        return respond(bytes, client, tcp, zones, true);
     }
 
     /** See {@link DnsServer#relay}. */
-    CompletableFuture<byte[]> relay(byte[] bytes, boolean tcp, UnaryOperator<String> replacement) {
-        return respond(bytes, own, tcp, zones.withAddresses(replacement));
+    CompletableFuture<byte[]> relay(byte[] bytes, boolean tcp, Names group, UnaryOperator<String> replacement) {
+        return respond(bytes, own, tcp, zones.withAddresses(group, replacement), false);
     }
 
-    private CompletableFuture<byte[]> respond(byte[] bytes, InetAddress client, boolean tcp, Zones seen) {
+    private CompletableFuture<byte[]> respond(
+            byte[] bytes, InetAddress client, boolean tcp, Zones seen, boolean forwards) {
         if (bytes.length < Header.LENGTH || bytes[2] < 0) { // a response: answering it could start a loop
             return CompletableFuture.completedFuture(SILENCE);
         }
@@ -69,7 +71,7 @@ final class Responder {
                     response(unreadable, Reply.error(Rcode.FORMERR), 0).toWire());
         }
         return CompletableFuture.completedFuture(query)
-                .thenCompose(same -> reply(query, client, seen))
+                .thenCompose(same -> reply(query, client, seen, forwards))
                 .exceptionally(failure -> {
                     LOG.debug("cannot answer {}", query.getQuestion(), failure);
                     return Reply.error(Rcode.SERVFAIL);
@@ -77,7 +79,7 @@ final class Responder {
                 .thenApply(reply -> fitted(query, reply, tcp));
     }
 
-    private CompletableFuture<Reply> reply(Message query, InetAddress client, Zones seen) {
+    private CompletableFuture<Reply> reply(Message query, InetAddress client, Zones seen, boolean forwards) {
         int problem = problem(query, client);
         if (problem != Rcode.NOERROR) {
             return CompletableFuture.completedFuture(Reply.error(problem));
@@ -87,9 +89,11 @@ final class Responder {
         if (authority != null) {
             return authority.answer(question);
         }
-        return query.getHeader().getFlag(Flags.RD)
-                ? others.answer(question)
-                : CompletableFuture.completedFuture(Reply.error(Rcode.REFUSED));
+        return seen.ofGroup(question, client)
+                .thenCompose(inGroup ->
+                        inGroup.isEmpty() && forwards && query.getHeader().getFlag(Flags.RD)
+                                ? others.answer(question)
+                                : CompletableFuture.completedFuture(inGroup.orElse(Reply.error(Rcode.REFUSED))));
     }
 
     private int problem(Message query, InetAddress client) {

@@ -1,18 +1,25 @@
 package io.slipway.dns.server;
 
 import io.slipway.dns.names.Answer;
+import io.slipway.dns.names.View;
 import io.slipway.dns.names.Zone;
 import io.slipway.dns.source.Found;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
+import java.net.InetAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
 
 /** The zones for which this server is the authority. Thread-safe. */
 final class Zones {
@@ -29,7 +36,8 @@ final class Zones {
             name.equals("ready") ? List.of(new Answer.Address("127.0.0.1")) : List.of(),
             Map.of()));
 
-    private static final Found UNKNOWN = new Found(false, List.of(), Map.of());
+    /** The records that can lead to a host. Others, such as those for mail, are not replaced by a group's names. */
+    private static final Set<Integer> ADDRESS_TYPES = Set.of(Type.A, Type.AAAA, Type.CNAME, Type.HTTPS, Type.ANY);
 
     private final Names tasks;
     private final VipNames vips;
@@ -46,11 +54,11 @@ final class Zones {
     }
 
     /** The zones as a client on another machine sees them, with each address replaced. */
-    Zones withAddresses(UnaryOperator<String> replacement) {
+    Zones withAddresses(Names group, UnaryOperator<String> replacement) {
         UnaryOperator<Names> replaced =
                 names -> name -> names.find(name).thenApply(found -> found.withAddresses(replacement));
         Names remote = replaced.apply(vips.remote());
-        return new Zones(replaced.apply(tasks), new VipNames(remote, remote), clock);
+        return new Zones(replaced.apply(tasks), new VipNames(remote, remote, client -> replaced.apply(group)), clock);
     }
 
     static boolean contain(Name name) {
@@ -62,11 +70,12 @@ final class Zones {
     Authority of(Name name, boolean localClient) {
         Name origin = originIn(TASKS, name);
         if (origin != null) {
+            View view = View.ofZone(origin.toString());
             return new Authority(
                     origin,
-                    origin.getLabelString(0).equals("autoip")
-                            ? tasksOr(localClient ? vips.local() : vips.remote())
-                            : tasks,
+                    view == View.AUTOIP
+                            ? tasksOr(tasksIn(view), localClient ? vips.local() : vips.remote())
+                            : tasksIn(view),
                     clock);
         } else if (name.subdomain(PROBE)) {
             return new Authority(PROBE, READY, clock);
@@ -75,12 +84,33 @@ final class Zones {
         return origin == null ? null : new Authority(origin, localClient ? vips.local() : vips.remote(), clock);
     }
 
+    /** A master of 0.2.0 knows no views, and no addresses of containers either. */
+    private Names tasksIn(View view) {
+        return view == View.AGENTIP
+                ? tasks
+                : name -> tasks.find(view.mark(name))
+                        .exceptionally(failure -> Found.NOTHING)
+                        .thenCompose(
+                                found -> found.exists() ? CompletableFuture.completedFuture(found) : tasks.find(name));
+    }
+
+    /** Empty unless the client's group has this name, which is outside the zones. */
+    CompletableFuture<Optional<Reply>> ofGroup(Record question, InetAddress client) {
+        Name name = question.getName();
+        Names names =
+                ADDRESS_TYPES.contains(question.getType()) ? vips.ofGroup().apply(client) : Names.NONE;
+        return names.find(name.toString(true).toLowerCase(Locale.ROOT))
+                .thenApply(found -> found.answers().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Authority(name, names, clock).answer(question, found)));
+    }
+
     /** The nodes of data services have their names among those of tasks, but a fixed port needs a virtual IP. */
-    private Names tasksOr(Names virtual) {
+    private static Names tasksOr(Names tasks, Names virtual) {
         return name -> name.endsWith(".marathon")
                 ? tasks.find(name)
                 : virtual.find(name)
-                        .exceptionally(noTable -> UNKNOWN)
+                        .exceptionally(noTable -> Found.NOTHING)
                         .thenCompose(vip -> vip.exists()
                                 ? tasks.find(name)
                                         .handle((task, failure) -> failure == null && task.exists() ? task : vip)

@@ -22,6 +22,9 @@ import java.util.function.UnaryOperator;
  * @param targets the addresses of the targets of its SRV records, unless there are many
  */
 public record Found(boolean exists, List<Answer> answers, Map<String, List<Answer>> targets) {
+    /** For a name that does not exist. */
+    public static final Found NOTHING = new Found(false, List.of(), Map.of());
+
     /** More do not fit into a message; of more, any are chosen. */
     static final int ANSWERS_MAX = 2000;
 

@@ -51,7 +51,10 @@ class DnsServerTest {
     private final List<String> askedUpstream = new CopyOnWriteArrayList<>();
     private final DatagramSocket upstream = new DatagramSocket(0, LOOPBACK);
     private final DnsServer server = DnsServer.start(
-            config(0), Names.of(directory), new VipNames(onlyWeb("127.1.2.3"), onlyWeb("11.1.2.3")), Clock.system());
+            config(0),
+            Names.of(directory),
+            new VipNames(onlyWeb("127.1.2.3"), onlyWeb("11.1.2.3"), client -> onlyWeb("11.4.5.6")),
+            Clock.system());
 
     DnsServerTest() throws IOException {}
 
@@ -312,6 +315,39 @@ class DnsServerTest {
         assertThat(unknown.getRcode()).isEqualTo(Rcode.NXDOMAIN);
         assertThat(unknown.getSection(Section.AUTHORITY).get(0).getName()).hasToString("l4lb.thisdcos.directory.");
         assertThat(askedUpstream).isEmpty();
+    }
+
+    @Test
+    void theAddressesOfTheClientsGroupPrecedeThoseOutside() throws IOException {
+        assertThat(data(udp("Web.kafka", Type.A), Section.ANSWER)).containsExactly("11.4.5.6");
+        assertThat(udp("web.kafka", Type.AAAA).getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(new Message(server.relay(query("web.kafka", Type.A).toWire(), false, Names.NONE, same -> same)
+                                .join())
+                        .getRcode())
+                .isEqualTo(Rcode.REFUSED);
+        assertThat(askedUpstream).isEmpty();
+        udp("web.kafka", Type.MX);
+        assertThat(askedUpstream).containsExactly("web.kafka.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "agentip,false,10.0.0.1",
+        "containerip,true,10.200.1.2",
+        "autoip,false,10.200.1.2",
+        "autoip,true,10.0.0.1"
+    })
+    void eachZoneChoosesBetweenContainerAndAgentAsDcosNetDoes(String view, boolean mapsPorts, String address)
+            throws IOException {
+        directory.change(zone -> zone.with(new Entry.Task("f", "own", "marathon", "own", "S1", null, List.of())
+                .in(Optional.of(new Entry.OwnAddress("10.200.1.2", mapsPorts)))));
+        String end = ".marathon." + view + ".dcos.thisdcos.directory";
+        assertThat(data(udp("own" + end, Type.A), Section.ANSWER)).containsExactly(address);
+        assertThat(data(udp("few" + end, Type.A), Section.ANSWER)).hasSize(3);
+        byte[] ofEarlierMaster = responder(onlyWeb("10.0.0.9"))
+                .respond(query("web" + end, Type.A).toWire(), LOOPBACK, false)
+                .join();
+        assertThat(data(new Message(ofEarlierMaster), Section.ANSWER)).containsExactly("10.0.0.9");
     }
 
     private HttpResponse.Full resolve(String query) {

@@ -21,19 +21,17 @@ import java.util.Optional;
 /** Virtual IPs as ports of this process, for machines without nftables or the right to use it. */
 public final class ProxyPath implements DataPath {
     private final Channels channels;
+    private final LocalAddresses addresses;
     private final Map<String, Rotation> rotations = new HashMap<>();
     private final Map<Place, Channels.Handler> ports = new HashMap<>();
     private final Map<String, Channels.Port> entrances = new HashMap<>();
     private List<String> problems = List.of();
 
-    private record Place(String key, String address) {
-        Place(Vip vip) {
-            this(vip.key(), vip.localAddress());
-        }
-    }
+    private record Place(String key, String address) {}
 
     /** Starts its thread. */
-    public ProxyPath(Clock clock) throws IOException {
+    public ProxyPath(Clock clock, LocalAddresses addresses) throws IOException {
+        this.addresses = addresses;
         channels = new Channels(clock);
         channels.start();
     }
@@ -59,7 +57,7 @@ public final class ProxyPath implements DataPath {
                 found.add(vip.key()
                         + " only leads to a task on this machine: a proxy would take the port that its tasks need");
             } else if (!vip.serving().isEmpty()) { // otherwise the system refuses clients at once
-                wanted.put(new Place(vip), vip);
+                wanted.put(new Place(vip.key(), addresses.of(vip)), vip);
             }
         }
         List<Place> gone = ports.keySet().stream()
@@ -85,13 +83,13 @@ public final class ProxyPath implements DataPath {
     /** Returns the problem, if there is one. */
     private Optional<String> listen(Vip vip) {
         Rotation rotation = Objects.requireNonNull(rotations.get(vip.key()));
-        InetSocketAddress address = new InetSocketAddress(vip.localAddress(), vip.port());
+        InetSocketAddress address = new InetSocketAddress(addresses.of(vip), vip.port());
         try {
-            ports.put(new Place(vip), open(vip, rotation, address));
+            ports.put(new Place(vip.key(), addresses.of(vip)), open(vip, rotation, address));
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(
-                    vip.key() + ": cannot listen at " + vip.localAddress() + ":" + vip.port() + ": " + e.getMessage()
+                    vip.key() + ": cannot listen at " + addresses.of(vip) + ":" + vip.port() + ": " + e.getMessage()
                             + "; a proxy needs an address of this machine and a port that is free and permitted");
         }
     }

@@ -31,12 +31,6 @@ public record VipTable(PersistentMap<String, Vip> vips, List<Problem> problems) 
                 .findFirst();
     }
 
-    /** Whether there are names below this one. */
-    public boolean hasNamesBelow(String name) {
-        String end = "." + name;
-        return vips.values().stream().anyMatch(vip -> vip.name().endsWith(end));
-    }
-
     /** The same with dead backends as unhealthy ones, except where none would be left: the check may be what fails. */
     public VipTable avoiding(BiPredicate<Vip, Backend> dead) {
         return marking(dead, false);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class VipCopyTest {
     private static Supplier<HttpTransport> master(VipChanges changes) {
-        return () -> new LoopbackTransport(new VipsApi(changes, Optional::empty));
+        return () -> new LoopbackTransport(new VipsApi(changes, Optional::empty, all -> all));
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 class ProxyPathTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private final ProxyPath proxy = new ProxyPath(Clock.system());
+    private final ProxyPath proxy = new ProxyPath(Clock.system(), LocalAddresses.SHARED);
     private final ServerSocket one = new ServerSocket(0, 50, LOOPBACK);
     private final ServerSocket two = new ServerSocket(0, 50, LOOPBACK);
     private final int port = Ports.free();

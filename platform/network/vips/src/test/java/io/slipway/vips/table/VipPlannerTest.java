@@ -123,8 +123,6 @@ class VipPlannerTest {
         assertThat(both.named("c0.marathon")).isEqualTo(first.named("c0.marathon"));
         assertThat(both.vips().values()).extracting(Vip::address).doesNotHaveDuplicates();
         assertThat(plan(both, ready("/a", "an:80", 2)).named("an.marathon")).isEqualTo(both.named("an.marathon"));
-        assertThat(both.hasNamesBelow("marathon")).isTrue();
-        assertThat(both.hasNamesBelow("thon")).isFalse();
     }
 
     @Test

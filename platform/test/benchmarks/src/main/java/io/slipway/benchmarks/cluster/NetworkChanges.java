@@ -130,7 +130,7 @@ public final class NetworkChanges {
         NodeVips vips = closers.add(
                 "node",
                 NodeVips.start(
-                        new NodeVips.Config(NodeVips.Mode.NFTABLES, folder.resolve("vips.json"), "vips"),
+                        new NodeVips.Config(NodeVips.Mode.NFTABLES, folder.resolve("vips.json"), "vips", false),
                         Programs.SYSTEM,
                         Clock.system()));
         closers.add("copy", VipCopy.start(() -> List.of(() -> asNode), vips::offer));
