@@ -62,9 +62,12 @@ class ClusterNetworkSystemTest {
             for (String from : AGENTS) {
                 for (String to : AGENTS) {
                     awaitAnswer(from, from, to, to);
+                    awaitAnswer(from, from, to + ".shop.test.", to); // the last dot leaves out the search domains
+                    awaitAnswer(from, from, to + "-shop.marathon.autoip.dcos.thisdcos.directory", to);
                     awaitAnswer(from, from, to + ".marathon.l4lb.thisdcos.directory:90", to);
                     awaitAnswer(from, from, "before-" + to, "one");
                     awaitAnswer(from, "before-" + from, to, to);
+                    awaitAnswer(from, "before-" + from, to + ".shop.test", to);
                 }
             }
             assertThat(slipway.cli("network", "check", "/shop/old", "/shop/new:82")
@@ -162,8 +165,8 @@ class ClusterNetworkSystemTest {
             {'cpus':0.1,'mem':32,'constraints':[['for','IS','%s']],'networks':[{'mode':'container','name':'dcos'}],
              'cmd':'echo %s >/www/index.html; httpd -p 81 -h /www; httpd -f -p 80 -h /www',
              'healthChecks':[{'protocol':'MESOS_TCP','port':80,'intervalSeconds':1,'delaySeconds':0}],
-             'container':{'docker':{'image':'test-web'},'portMappings':[%s]}}
-            """.formatted(agent, page, mapping);
+             'container':{'docker':{'image':'test-web'},'portMappings':[%s]},'labels':{'SLIPWAY_SHORT_NAMES':'%s,%<s.shop.test'}}
+            """.formatted(agent, page, mapping, app);
         var response = slipway.send("PUT", "/v2/apps/shop/" + app, definition.replace('\'', '"'));
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         Await.until("the deployment of " + app, () -> {
