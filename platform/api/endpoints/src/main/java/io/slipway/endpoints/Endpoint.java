@@ -13,6 +13,7 @@ import java.util.Map;
  * @param weight its share of the requests, in relation to the others that get any: 1 to {@link #WEIGHT_MAX}
  * @param containers the running tasks of a pod by the names of their containers; empty for an app
  * @param index its number among the instances of its app
+ * @param address its address on the container network; empty without one
  */
 public record Endpoint(
         String taskId,
@@ -21,7 +22,8 @@ public record Endpoint(
         State state,
         int weight,
         Map<String, String> containers,
-        int index) {
+        int index,
+        String address) {
     /** The weight of all endpoints, unless a release divides the requests. */
     public static final int WEIGHT = 100;
 
@@ -51,6 +53,18 @@ public record Endpoint(
     /** One with the usual weight. */
     public Endpoint(String taskId, String host, List<Integer> ports, State state) {
         this(taskId, host, ports, state, WEIGHT);
+    }
+
+    /** One that is not on the container network. */
+    public Endpoint(
+            String taskId,
+            String host,
+            List<Integer> ports,
+            State state,
+            int weight,
+            Map<String, String> containers,
+            int index) {
+        this(taskId, host, ports, state, weight, containers, index, "");
     }
 
     /** The first instance. */

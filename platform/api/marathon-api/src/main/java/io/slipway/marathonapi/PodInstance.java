@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the role that its resources are allocated to
  * @param resources null while it waits
  * @param containers in the order of the pod's definition
+ * @param address its address on the container network; empty without one
  */
 public record PodInstance(
         String id,
@@ -31,7 +32,8 @@ public record PodInstance(
         @Nullable String zone,
         String role,
         @Nullable Resources resources,
-        List<Container> containers) {
+        List<Container> containers,
+        String address) {
     /** Copies the list. */
     public PodInstance {
         containers = List.copyOf(containers);

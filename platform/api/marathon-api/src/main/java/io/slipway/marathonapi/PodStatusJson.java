@@ -66,7 +66,10 @@ public final class PodStatusJson {
             taken.set("disk", JsonNumbers.node(resources.amount(Resources.DISK)));
             taken.set("gpus", JsonNumbers.node(resources.amount(Resources.GPUS)));
         }
-        json.putArray("networks");
+        ArrayNode networks = json.putArray("networks");
+        if (!instance.address().isEmpty()) {
+            networks.addObject().put("name", "dcos").putArray("addresses").add(instance.address());
+        }
         ArrayNode containers = json.putArray("containers");
         instance.containers().forEach(container -> containers.add(container(container, now)));
         json.put("specReference", "/v2/pods" + pod.id() + "::versions/" + Timestamps.format(instance.version()));

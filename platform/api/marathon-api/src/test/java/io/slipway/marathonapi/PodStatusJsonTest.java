@@ -26,7 +26,7 @@ class PodStatusJsonTest {
 
     private static PodInstance instance(Status status, Instant since, Container... containers) {
         return new PodInstance(
-                "g_a.instance-1", status, since, EARLIER, null, null, null, null, "*", null, List.of(containers));
+                "g_a.instance-1", status, since, EARLIER, null, null, null, null, "*", null, List.of(containers), "");
     }
 
     private static String text(Object json) {
@@ -55,7 +55,8 @@ class PodStatusJsonTest {
                 "zone",
                 "role",
                 Resources.parse("cpus:0.5;mem:64;disk:10;gpus:1"),
-                List.of(container));
+                List.of(container),
+                "");
 
         assertThat(text(PodStatusJson.instance(POD, instance, NOW)))
                 .isEqualTo("{'id':'g_a.instance-1','status':'DEGRADED','statusSince':'2026-01-02T00:00:00.000Z',"

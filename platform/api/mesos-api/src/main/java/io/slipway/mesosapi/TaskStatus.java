@@ -149,6 +149,11 @@ public record TaskStatus(
         return count != null && count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
     }
 
+    /** Its address on the container network; empty without one, and for an executor, which could name any. */
+    public String containerAddress() {
+        return attached.executor() == null ? attached.labels().getOrDefault("SLIPWAY_ADDRESS", "") : "";
+    }
+
     /** A copy with another state. */
     public TaskStatus withState(TaskState other) {
         return copy(other, reason, message, agentId, uuid, containerId);

@@ -26,6 +26,7 @@ import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +135,11 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         });
         app.servicePorts().forEach(json.putArray("servicePorts")::add);
         app.httpPortIndexes().forEach(json.putArray("httpPortIndexes")::add);
+        if (app.portRequests().stream().anyMatch(port -> port.hostPort() == null)) {
+            app.portRequests().stream()
+                    .map(port -> Objects.requireNonNullElse(port.containerPort(), 0))
+                    .forEach(json.putArray("containerPorts")::add);
+        }
         if (!known.unreachable().isEmpty()) {
             json.set("unreachable", Json.array(known.unreachable(), EndpointsApi::json));
         }
@@ -147,6 +153,6 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
                 .put("state", endpoint.state().name())
                 .put("weight", endpoint.weight());
         endpoint.ports().forEach(json.putArray("ports")::add);
-        return json;
+        return endpoint.address().isEmpty() ? json : json.put("address", endpoint.address());
     }
 }

@@ -165,9 +165,9 @@ final class Edge {
             String app = route.service().startsWith("/") ? route.service() : ""; // a deployment group has several
 
             route.rules().stream()
+                    .filter(rule -> route.options().toHttps() && !rule.isPassedBy(routes.all()))
                     .map(Route.Rule::host)
-                    .filter(host ->
-                            route.options().toHttps() && present.stream().noneMatch(one -> one.covers(host)))
+                    .filter(host -> present.stream().noneMatch(one -> one.covers(host)))
                     .forEach(host -> faults.put(
                             host + " redirects to HTTPS, but has no certificate; store one in edge's secrets below "
                                     + Certificates.FOLDER + ", or set its option tls.acme-directory",

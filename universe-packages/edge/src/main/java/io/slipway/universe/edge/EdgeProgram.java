@@ -275,6 +275,7 @@ public final class EdgeProgram {
         Edge.State state = edge.state();
         Set<String> hosts = state.routes().stream()
                 .flatMap(route -> route.rules().stream())
+                .filter(rule -> !rule.isPassedBy(state.routes()))
                 .map(Route.Rule::host)
                 .collect(Collectors.toCollection(TreeSet::new));
         return acme.isPresent()

@@ -8,6 +8,9 @@ import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
+import io.slipway.universe.edge.haproxy.Front;
+import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.tls.Acme;
@@ -207,6 +210,56 @@ class EdgeTest extends EdgeFixture {
         String pem = new String(openssl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(openssl.waitFor()).isZero();
         return pem;
+    }
+
+    /** A server with its own TLS. It is another edge, which serves the name with this certificate. */
+    private int tlsBackend(HaProxy process, String pem, String hosts) throws IOException, InterruptedException {
+        int port = Ports.free();
+        Edge server = new Edge(
+                new Front("127.0.0.1", Ports.free(), port, List.of(), "", Settings.read((name, usual) -> usual)),
+                "external",
+                process,
+                Map.of());
+        server.takeCertificates(Map.of("own", pem), "", List.of());
+        server.takeApps(List.of(app("/inner", "VHOST=" + hosts, backend("passed"))));
+        return port;
+    }
+
+    @Test
+    void passesTlsThroughByNameAndEndsItForOtherHosts()
+            throws IOException, InterruptedException, GeneralSecurityException {
+        String own = certificate("own.example");
+        String edges = certificate("*.own.example");
+        configure(
+                Map.of("EDGE_ACCESS_LOG", "true", "EDGE_TRUSTED_PROXIES", "127.0.0.9", "EDGE_PROXY_PROTOCOL", "true"));
+        try (HaProxy process = new HaProxy("/usr/sbin/haproxy", Files.createDirectory(folder.resolve("t")))) {
+            String hosts = "own.example,*.own.example";
+            route(
+                    app("/own", "TLS_PASSTHROUGH=true;VHOST=" + hosts, tlsBackend(process, own, hosts)),
+                    app("/plain", "VHOST=own.example;REDIRECT_TO_HTTPS=false", backend("plain")),
+                    app("/web", "VHOST=web.own.example", backend("web")));
+            assertThat(secure("own.example", own))
+                    .as("edge needs no certificate")
+                    .endsWith("passed / [https]");
+
+            edge.takeCertificates(Map.of("edges", edges), "print", List.of());
+            assertThat(edge.state().problems()).isEmpty();
+            assertThat(secure("OWN.example", own)).endsWith("passed / [https]");
+            assertThat(secure("a.own.example", own)).endsWith("passed / [https]");
+            assertThat(secure("web.own.example", edges))
+                    .contains("[127.0.0.1] at [" + https + "]")
+                    .endsWith("web / [https]");
+            String challenge = "/.well-known/acme-challenge/t";
+            assertThat(get(http, "own.example", challenge)).endsWith("plain " + challenge + " [http]");
+            assertThat(get(http, "web.own.example", challenge)).endsWith("t.print");
+            try (Socket unnamed = trusting(edges).getSocketFactory().createSocket("127.0.0.1", https)) {
+                unnamed.setSoTimeout(10_000);
+                assertThat(get(unnamed, "own.example", "/")).startsWith("HTTP/1.1 421");
+            }
+
+            route(app("/web", "VHOST=web.own.example", backend("web")));
+            assertThat(secure("web.own.example", edges)).endsWith("web / [https]");
+        }
     }
 
     private static SSLContext trusting(String pem) throws GeneralSecurityException, IOException {

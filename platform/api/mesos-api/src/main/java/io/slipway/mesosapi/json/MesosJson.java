@@ -193,4 +193,17 @@ public final class MesosJson {
     public static ToAgent toAgent(JsonNode json) {
         return AgentJson.readTo(JsonPart.root(json));
     }
+
+    /** Adds the address of a task's container to the JSON of its status, where clients of Mesos look for it. */
+    public static void putAddress(TaskStatus status, ObjectNode json) {
+        if (!status.containerAddress().isEmpty()) {
+            json.withObjectProperty("container_status")
+                    .putArray("network_infos")
+                    .addObject()
+                    .putArray("ip_addresses")
+                    .addObject()
+                    .put("protocol", "IPv4")
+                    .put("ip_address", status.containerAddress());
+        }
+    }
 }

@@ -50,6 +50,7 @@ final class StatusJson {
         if (status.containerId() != null) {
             object.putObject("container_status").set("container_id", CommonJson.id(status.containerId()));
         }
+        MesosJson.putAddress(status, object);
         ChecksJson.write(status.checks(), object);
         TaskStatus.Attached attached = status.attached();
         if (attached.executor() != null) {

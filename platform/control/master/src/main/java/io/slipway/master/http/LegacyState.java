@@ -326,6 +326,7 @@ final class LegacyState {
                     .putObject("container_id")
                     .put("value", status.containerId().value());
         }
+        MesosJson.putAddress(status, object);
         if (status.healthy() != null) {
             object.put("healthy", status.healthy());
         }

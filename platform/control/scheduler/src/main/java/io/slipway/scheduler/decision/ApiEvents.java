@@ -45,7 +45,7 @@ public final class ApiEvents {
                 status.message(),
                 instance.app(),
                 run.hostname(),
-                TaskViews.addresses(run.hostname()),
+                TaskViews.addresses(run),
                 TaskViews.hostPorts(run),
                 instance.version(),
                 status.reason() == null ? null : status.reason().name(),

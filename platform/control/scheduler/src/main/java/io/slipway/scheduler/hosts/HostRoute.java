@@ -18,9 +18,17 @@ import java.util.stream.Stream;
  * @param port the index of the app's port
  * @param path empty for any
  * @param groups of the load balancers that are to serve it
+ * @param passesTls whether its tasks end TLS themselves
  */
 public record HostRoute(
-        PathId app, String service, int port, String host, String path, List<String> groups, boolean toHttps) {
+        PathId app,
+        String service,
+        int port,
+        String host,
+        String path,
+        List<String> groups,
+        boolean toHttps,
+        boolean passesTls) {
     /** Edge refuses a port with more. */
     private static final int PER_PORT_MAX = 1000;
 
@@ -48,11 +56,19 @@ public record HostRoute(
         List<String> groups =
                 words(app.labels().getOrDefault(prefix + "GROUP", app.labels().getOrDefault("HAPROXY_GROUP", "")));
         List<String> paths = words(label.apply("PATH"));
-        boolean toHttps = label.apply("REDIRECT_TO_HTTPS").matches("(?i)true|t|yes|y");
+        boolean passesTls = label.apply("TLS_PASSTHROUGH").matches("(?i)true|t|yes|y");
+        boolean toHttps = passesTls || label.apply("REDIRECT_TO_HTTPS").matches("(?i)true|t|yes|y");
         return words(label.apply("VHOST").toLowerCase(Locale.ROOT)).stream()
                 .flatMap(host -> (paths.isEmpty() ? Stream.of("") : paths.stream())
                         .map(path -> new HostRoute(
-                                app.id(), service, port, host, path.equals("/") ? "" : path, groups, toHttps)))
+                                app.id(),
+                                service,
+                                port,
+                                host,
+                                path.equals("/") ? "" : path,
+                                groups,
+                                toHttps,
+                                passesTls)))
                 .limit(PER_PORT_MAX)
                 .distinct();
     }
@@ -65,7 +81,7 @@ public record HostRoute(
 
     /** What only one service can have at a load balancer. */
     String claim() {
-        return host + path;
+        return passesTls ? "tls://" + host : host + path;
     }
 
     /** Whether a load balancer reports that another service has it. All releases of edge use these words. */

@@ -167,7 +167,8 @@ public record Instance(
     public Instance with(StatusChange change) {
         Run changed = placed().reported(
                         change.startedAt(), change.healthy(), change.health(), change.message(), change.containerId())
-                .with(change.checks());
+                .with(change.checks())
+                .withAddress(change.address());
         return new Instance(
                 id,
                 app,

@@ -132,7 +132,8 @@ public final class InstanceMachine {
                         status.check() == null ? run.health() : status.check(),
                         message(instance, status, condition),
                         status.containerId() == null ? run.containerId() : status.containerId())
-                .with(status.checks().isEmpty() ? run.checks() : status.checks());
+                .with(status.checks().isEmpty() ? run.checks() : status.checks())
+                .withAddress(status.containerAddress());
     }
 
     private static Outcome ended(Instance instance, Run run, TaskStatus status, Condition condition, Instant now) {

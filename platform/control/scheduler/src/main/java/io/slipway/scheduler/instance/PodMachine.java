@@ -40,7 +40,8 @@ final class PodMachine {
                         null,
                         message(run, status, name),
                         run.containerId())
-                .with(tasks);
+                .with(tasks)
+                .withAddress(status.containerAddress());
         boolean drained = status.reason() == TaskStatus.Reason.REASON_AGENT_DRAINING;
         if (drained && instance.goal().stays() && !instance.isMoving()) {
             return new Outcome.Changed(

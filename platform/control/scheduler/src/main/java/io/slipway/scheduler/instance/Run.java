@@ -9,6 +9,7 @@ import io.slipway.placement.Node;
 import io.slipway.placement.Room;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param containerId its container, if known
  * @param tasks for a pod, one per container; empty for an app, which has a single task
  * @param checks the results of the check and the readiness check of an app
+ * @param address its address on the container network; empty without one
  */
 public record Run(
         AgentId agentId,
@@ -48,7 +50,8 @@ public record Run(
         String message,
         @Nullable ContainerId containerId,
         List<PodTask> tasks,
-        CheckResults checks) {
+        CheckResults checks,
+        @Since(level = 3, feature = "the container network") String address) {
 
     /** Copies the lists. */
     public Run {
@@ -87,7 +90,8 @@ public record Run(
                 message,
                 containerId,
                 List.of(),
-                CheckResults.NONE);
+                CheckResults.NONE,
+                "");
     }
 
     /** Returns a copy with these tasks. */
@@ -107,7 +111,8 @@ public record Run(
                 message,
                 containerId,
                 others,
-                checks);
+                checks,
+                address);
     }
 
     /** Returns a copy whose agent has another host name. */
@@ -127,7 +132,8 @@ public record Run(
                 message,
                 containerId,
                 tasks,
-                checks);
+                checks,
+                address);
     }
 
     /** Returns a copy with these results. */
@@ -149,7 +155,31 @@ public record Run(
                         message,
                         containerId,
                         tasks,
-                        results);
+                        results,
+                        address);
+    }
+
+    /** Returns a copy with a reported address. An update without one keeps the known address. */
+    Run withAddress(String reported) {
+        return reported.isEmpty() || reported.equals(address)
+                ? this
+                : new Run(
+                        agentId,
+                        hostname,
+                        role,
+                        resources,
+                        ports,
+                        volumes,
+                        attributes,
+                        stagedAt,
+                        startedAt,
+                        healthy,
+                        health,
+                        message,
+                        containerId,
+                        tasks,
+                        checks,
+                        reported);
     }
 
     /** Whether the runs differ only in what was reported of their single task. */
@@ -187,7 +217,8 @@ public record Run(
                 newMessage,
                 container,
                 tasks,
-                checks);
+                checks,
+                address);
     }
 
     /** Where it runs, and what it takes there. */

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the last reported message
  * @param containerId its container, if known
  * @param checks the results of its other checks
+ * @param address its address on the container network; empty without one
  */
 public record StatusChange(
         InstanceId id,
@@ -31,7 +33,8 @@ public record StatusChange(
         @Nullable HealthReport health,
         String message,
         @Nullable ContainerId containerId,
-        CheckResults checks) {
+        CheckResults checks,
+        @Since(level = 3, feature = "the container network") String address) {
 
     /** Reads these fields from an instance that has a task. */
     public static StatusChange of(Instance instance) {
@@ -46,6 +49,7 @@ public record StatusChange(
                 run.health(),
                 run.message(),
                 run.containerId(),
-                run.checks());
+                run.checks(),
+                run.address());
     }
 }

@@ -33,11 +33,11 @@ import java.util.List;
  *   <li>index, goal, condition, version, configuration version, since, created at, incarnation, kill reason or null
  *   <li>if it has a task: the positions of its place and resources, staged at, started at or null, health or null,
  *       container or null, message, host ports, volumes, health report or null; the tasks of a pod; the results of
- *       other checks. The last two are left out if they are empty
+ *       other checks; its container's address. The last three are left out if they are empty
  * </ol>
  *
  * <p>Status changes have the same format, with rows of app, id, condition, since, started at, health, container,
- * message, health report and, if there are any, the results of other checks.
+ * message, health report and, if there are any, the results of other checks and the address.
  *
  * <p>Times are milliseconds from {@code base}. Columns added by later versions are ignored.
  */
@@ -131,7 +131,7 @@ final class InstanceRows {
         }
         out.writeEndArray();
         row.health(run.health());
-        if (!run.tasks().isEmpty() || !run.checks().isEmpty()) {
+        if (!run.tasks().isEmpty() || !run.checks().isEmpty() || !run.address().isEmpty()) {
             out.writeStartArray();
             for (PodTask task : run.tasks()) {
                 out.writeTree(EntryCodec.JSON.tree(task));
@@ -139,6 +139,7 @@ final class InstanceRows {
             out.writeEndArray();
         }
         row.checks(run.checks());
+        row.address(run.address());
     }
 
     /** Writes the fields into an open object. */
@@ -161,6 +162,7 @@ final class InstanceRows {
             out.writeString(one.message());
             row.health(one.health());
             row.checks(one.checks());
+            row.address(one.address());
             out.writeEndArray();
         }
         out.writeEndArray();
@@ -200,7 +202,8 @@ final class InstanceRows {
                     health,
                     message,
                     container,
-                    row.presentChecks());
+                    row.presentChecks(),
+                    row.presentAddress());
         });
     }
 
@@ -284,7 +287,8 @@ final class InstanceRows {
                     message,
                     container,
                     tasks,
-                    row.presentChecks());
+                    row.presentChecks(),
+                    row.presentAddress());
         }
     }
 }

@@ -194,6 +194,11 @@ final class RowReader {
         return results;
     }
 
+    /** The address of a container, if that is the value which has already been read. */
+    String presentAddress() throws IOException {
+        return in.currentToken() == JsonToken.VALUE_STRING ? in.getText() : "";
+    }
+
     /** Builds a JSON tree only if there is a report. */
     @Nullable
     HealthReport health() throws IOException {

@@ -91,6 +91,13 @@ final class RowWriter {
     }
 
     /** The last value of a row, which is left out if it is empty. */
+    void address(String address) throws IOException {
+        if (!address.isEmpty()) {
+            out.writeString(address);
+        }
+    }
+
+    /** They are left out if they are empty. */
     void checks(CheckResults results) throws IOException {
         if (!results.isEmpty()) {
             out.writeTree(MesosJson.checkResults(results));

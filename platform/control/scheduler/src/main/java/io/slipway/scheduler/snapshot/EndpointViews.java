@@ -153,7 +153,8 @@ public final class EndpointViews {
                                         : one.state(),
                                 (int) Math.max(1, Math.round(weight)),
                                 one.containers(),
-                                one.index()))
+                                one.index(),
+                                one.address()))
                         .toList(),
                 noShare ? List.of() : version.unreachable());
     }
@@ -188,7 +189,8 @@ public final class EndpointViews {
                 state(app, instance, run),
                 Endpoint.WEIGHT,
                 containers,
-                instance.index());
+                instance.index(),
+                run.address());
     }
 
     private static Endpoint.State state(RunSpec app, Instance instance, Run run) {

@@ -34,7 +34,8 @@ final class PodViews {
                     null,
                     pod.role(),
                     null,
-                    List.of());
+                    List.of(),
+                    "");
         }
         return new PodInstance(
                 instance.id().value(),
@@ -47,7 +48,8 @@ final class PodViews {
                 attribute(run, "zone"),
                 run.role(),
                 Revocable.plain(run.resources()),
-                containers(run, pod));
+                containers(run, pod),
+                run.address());
     }
 
     private static @Nullable String attribute(Run run, String name) {

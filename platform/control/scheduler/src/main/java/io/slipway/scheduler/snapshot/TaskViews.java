@@ -41,7 +41,7 @@ public final class TaskViews {
                 run.role(),
                 hostPorts(run),
                 app == null ? List.of() : app.servicePorts(),
-                addresses(run.hostname()),
+                addresses(run),
                 run.agentId().value(),
                 run.stagedAt(),
                 run.startedAt(),
@@ -170,9 +170,10 @@ public final class TaskViews {
                 failure.exitCode());
     }
 
-    /** The address of a task on this host, if the host's name is an IP address. */
-    public static List<Task.IpAddress> addresses(String hostname) {
-        return IPV4.matcher(hostname).matches() ? List.of(new Task.IpAddress(hostname, "IPv4")) : List.of();
+    /** The address of a task's container, or else that of its host, if the host's name is an IP address. */
+    public static List<Task.IpAddress> addresses(Run run) {
+        String address = run.address().isEmpty() ? run.hostname() : run.address();
+        return IPV4.matcher(address).matches() ? List.of(new Task.IpAddress(address, "IPv4")) : List.of();
     }
 
     /** The task's ports on its host, without ports that exist only in its container. */

@@ -10,6 +10,8 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.HealthReport;
@@ -31,6 +33,7 @@ import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.instance.StatusChange;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -38,6 +41,7 @@ import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.ReleaseStatus.State;
+import io.slipway.scheduler.snapshot.TaskViews;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -199,6 +203,26 @@ class EntryCodecTest {
 
         Instance instance = Instance.scheduled(new InstanceId("shop_web.instance-1"), APP, NOW, NOW, 3, NOW);
         assertThat(read).isEqualTo(new Entry.InstancesPut(List.of(instance)));
+    }
+
+    @Test
+    void theAddressOfAContainerIsStoredAndShown() {
+        Instance before = running(new InstanceId("shop_web.instance-1"));
+        TaskStatus status = TaskStatus.of(before.taskId(), TaskState.TASK_RUNNING, TaskStatus.Source.SOURCE_AGENT, NOW)
+                .with(
+                        CheckResults.NONE,
+                        new TaskStatus.Attached(null, Bytes.NONE, Map.of("SLIPWAY_ADDRESS", "10.200.1.7")));
+        Instance after = ((InstanceMachine.Outcome.Changed) InstanceMachine.reported(before, status, NOW)).instance();
+
+        assertThat(TaskViews.addresses(before.with(StatusChange.of(after)).placed())
+                        .toString())
+                .contains("10.200.1.7");
+        for (Entry entry : List.of(
+                new Entry.InstancesPut(List.of(after, before)),
+                new Entry.InstancesReported(List.of(StatusChange.of(after), StatusChange.of(before))))) {
+            assertThat(decode(new String(EntryCodec.encode(entry), StandardCharsets.UTF_8)))
+                    .isEqualTo(entry);
+        }
     }
 
     @Test

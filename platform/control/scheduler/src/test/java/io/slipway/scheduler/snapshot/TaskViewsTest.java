@@ -68,8 +68,8 @@ class TaskViewsTest {
                 "",
                 null);
         Instance launched = InstanceMachine.launched(Instance.scheduled(id, WEB, NOW, NOW, 0, NOW), run, NOW, NOW, NOW);
-        Instance instance = launched.with(
-                new StatusChange(id, WEB, condition, NOW, NOW, report.alive(), report, "", null, CheckResults.NONE));
+        Instance instance = launched.with(new StatusChange(
+                id, WEB, condition, NOW, NOW, report.alive(), report, "", null, CheckResults.NONE, ""));
         return TaskViews.task(instance, APP, List.of(), NOW.plusSeconds(seconds))
                 .healthCheckResults();
     }

@@ -17,6 +17,9 @@ final class ConfigText {
     static final String SOCKET = "admin.sock";
     static final String CERTIFICATES = "certificates.list";
 
+    private static final String OWN_TLS = "unix@https.sock";
+    private static final String IS_PASSED = "{ var(txn.passed) -m found }";
+
     private static final String HEAD = """
             global
               stats socket unix@%s mode 600 level admin
@@ -113,23 +116,62 @@ final class ConfigText {
                         : "use_backend " + route.name() + " if" + condition);
     }
 
-    private void hosts(Front front, List<Route> routes) {
-        frontend("hosts", front, front.httpPort(), true);
-        if (!front.certificates().isEmpty()) {
-            line("bind " + front.address() + ":" + front.httpsPort() + " ssl crt-list " + CERTIFICATES
-                    + " alpn h2,http/1.1");
-        }
-        line("http-request set-var(txn.host) req.hdr(host),field(1,:),lower");
-        if (!front.thumbprint().isEmpty()) {
-            line("http-request return status 200 content-type text/plain lf-string \"%[path,field(-1,/)]."
-                    + front.thumbprint() + "\" if { path_reg '^/[.]well-known/acme-challenge/[-_a-zA-Z0-9]+$' }");
-        }
+    private static Map<Route.Rule, List<Route>> byRule(List<Route> routes) {
         Map<Route.Rule, List<Route>> rules = new TreeMap<>(
                 Comparator.comparing((Route.Rule rule) -> -rule.path().length()).thenComparing(Route.Rule::toString));
         routes.forEach(route -> route.rules()
                 .forEach(rule ->
                         rules.computeIfAbsent(rule, any -> new ArrayList<>()).add(route)));
-        wildcards(rules.keySet());
+        return rules;
+    }
+
+    /** Takes the port for HTTPS, and chooses by the name in a client's first message. Edge ends TLS for other names. */
+    private void passthrough(Front front, Map<Route.Rule, List<Route>> rules) {
+        frontend("tls", front, front.httpsPort(), false);
+        line("tcp-request inspect-delay 15s");
+        line("tcp-request content reject unless { req.ssl_hello_type 1 }");
+        line("tcp-request content set-var(txn.host) req.ssl_sni,lower");
+        wildcards("tcp-request content", rules.keySet());
+        rules.forEach((rule, versions) -> {
+            if (rule.passesTls()) {
+                divide(versions, isHost(rule));
+            }
+        });
+        if (!front.certificates().isEmpty()) {
+            line("default_backend own-tls");
+            section("backend own-tls");
+            line("mode tcp");
+            line("no option abortonclose");
+            line("timeout tunnel 24d"); // the limits of the routes apply behind it
+            line("tcp-request content set-log-level silent");
+            line("server hosts " + OWN_TLS + " send-proxy-v2");
+        }
+    }
+
+    private void hosts(Front front, List<Route> routes) {
+        Map<Route.Rule, List<Route>> rules = byRule(routes);
+        List<Route.Rule> passed =
+                rules.keySet().stream().filter(Route.Rule::passesTls).toList();
+        if (!passed.isEmpty()) {
+            passthrough(front, rules);
+        }
+        frontend("hosts", front, front.httpPort(), true);
+        if (!front.certificates().isEmpty()) {
+            line("bind " + (passed.isEmpty() ? front.address() + ":" + front.httpsPort() : OWN_TLS + " accept-proxy")
+                    + " ssl crt-list " + CERTIFICATES + " alpn h2,http/1.1");
+        }
+        line("http-request set-var(txn.host) req.hdr(host),field(1,:),lower");
+        wildcards("http-request", rules.keySet());
+        passed.forEach(rule -> line("http-request set-var(txn.passed) bool(true) if" + isHost(rule)));
+        if (!passed.isEmpty()) { // a browser may reuse the connection of another host with the same certificate
+            line("http-request return status 421 if { ssl_fc } " + IS_PASSED);
+        }
+        if (!front.thumbprint().isEmpty()) {
+            line("http-request return status 200 content-type text/plain lf-string \"%[path,field(-1,/)]."
+                    + front.thumbprint() + "\" if { path_reg '^/[.]well-known/acme-challenge/[-_a-zA-Z0-9]+$' } !"
+                    + IS_PASSED);
+        }
+        passed.forEach(rules::remove);
         rules.forEach((rule, versions) ->
                 divide(versions, isHost(rule) + (rule.path().isEmpty() ? "" : " { path_beg " + rule.path() + " }")));
         line("default_backend unknown");
@@ -142,19 +184,19 @@ final class ConfigText {
     }
 
     /** A host that a route names gets nothing from a wildcard, whatever the path: that may be another team's. */
-    private void wildcards(Set<Route.Rule> rules) {
+    private void wildcards(String phase, Set<Route.Rule> rules) {
         Set<String> domains = rules.stream()
                 .filter(Route.Rule::isWildcard)
                 .map(Route.Rule::domain)
                 .collect(Collectors.toSet());
         if (!domains.isEmpty()) {
-            line("http-request set-var(txn.domain) var(txn.host),field(2,.,0)");
+            line(phase + " set-var(txn.domain) var(txn.host),field(2,.,0)");
         }
         rules.stream()
                 .filter(rule -> !rule.isWildcard() && domains.contains(rule.domain()))
                 .map(ConfigText::isHost)
                 .distinct()
-                .forEach(named -> line("http-request unset-var(txn.domain) if" + named));
+                .forEach(named -> line(phase + " unset-var(txn.domain) if" + named));
     }
 
     private static String isHost(Route.Rule rule) {

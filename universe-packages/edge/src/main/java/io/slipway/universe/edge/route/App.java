@@ -25,8 +25,26 @@ public record App(
     /** Stands before the last known state of a task whose agent the masters have lost. */
     static final String UNREACHABLE = "UNREACHABLE_";
 
-    /** @param ports on its host; -1 for one that only its container has */
-    public record Task(String id, String host, List<Integer> ports, String state, int weight) {}
+    /**
+     * A task.
+     *
+     * @param ports on its host; -1 for one that only its container has
+     * @param address its address on the container network; empty without one
+     * @param containerPorts its ports at that address; empty if all have a host port
+     */
+    public record Task(
+            String id,
+            String host,
+            List<Integer> ports,
+            String state,
+            int weight,
+            String address,
+            List<Integer> containerPorts) {
+        /** Creates a task that is not on the container network. */
+        public Task(String id, String host, List<Integer> ports, String state, int weight) {
+            this(id, host, ports, state, weight, "", List.of());
+        }
+    }
 
     /** Reads the versions of an app, the current one last. */
     public static List<App> versions(Json json) {
@@ -47,18 +65,20 @@ public record App(
                 numbers(json.get("servicePorts")),
                 numbers(json.get("httpPortIndexes")),
                 Duration.ofSeconds(json.get("responseSeconds").number(10)),
-                Stream.concat(tasks(json.get("endpoints"), ""), tasks(json.get("unreachable"), UNREACHABLE))
+                Stream.concat(tasks(json, "endpoints", ""), tasks(json, "unreachable", UNREACHABLE))
                         .toList());
     }
 
-    private static Stream<Task> tasks(Json list, String statePrefix) {
-        return list.items().stream()
+    private static Stream<Task> tasks(Json app, String list, String statePrefix) {
+        return app.get(list).items().stream()
                 .map(task -> new Task(
                         task.get("task").text(""),
                         task.get("host").text(""),
                         numbers(task.get("ports")),
                         statePrefix + task.get("state").text(""),
-                        (int) task.get("weight").number(100)));
+                        (int) task.get("weight").number(100),
+                        task.get("address").text(""),
+                        numbers(app.get("containerPorts"))));
     }
 
     private static List<Integer> numbers(Json json) {

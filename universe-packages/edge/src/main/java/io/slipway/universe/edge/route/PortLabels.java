@@ -36,12 +36,14 @@ record PortLabels(App app, int index) {
             "BACKEND_TLS_NAME",
             "SERVER_TIMEOUT",
             "TUNNEL_TIMEOUT",
+            "TLS_PASSTHROUGH",
             "BACKEND_WEIGHT");
     private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-zA-Z0-9_-]{1,63}(\\.[a-zA-Z0-9_-]{1,63})*");
     private static final Pattern HOSTS = Pattern.compile("(\\*\\.)?" + HOST.pattern());
     private static final Pattern PATH = Pattern.compile("/[A-Za-z0-9._~/@:+=-]{0,200}");
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
-    private static final Pattern NETWORK = Pattern.compile(OCTET + "(\\." + OCTET + "){3}(/(3[0-2]|[12]?[0-9]))?");
+    static final Pattern ADDRESS = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+    private static final Pattern NETWORK = Pattern.compile(ADDRESS + "(/(3[0-2]|[12]?[0-9]))?");
 
     /** An unknown label may be one that protects the app, so it is not ignored. */
     static void checkNames(App app) {
@@ -84,16 +86,18 @@ record PortLabels(App app, int index) {
                 "VHOST",
                 hosts.size() * Math.max(1, paths.size()) <= RULES_MAX,
                 "at most " + RULES_MAX + " pairs of host and path");
+        boolean passes = passesTls(hosts);
         List<Route.Rule> rules = hosts.stream()
                 .flatMap(host -> (paths.isEmpty() ? Stream.of("") : paths.stream())
-                        .map(path -> new Route.Rule(host.toLowerCase(Locale.ROOT), path.equals("/") ? "" : path)))
+                        .map(path ->
+                                new Route.Rule(host.toLowerCase(Locale.ROOT), path.equals("/") ? "" : path, passes)))
                 .distinct()
                 .toList();
         one("BACKEND_WEIGHT", "-?[0-9]{1,9}", "0", "a whole number");
         int port = Integer.parseInt(
                 one("PORT", "[0-9]{1,5}", app.servicePorts().get(index).toString(), "a port"));
         check("PORT", port <= PORT_MAX, "a port");
-        Route.Options options = options(hosts);
+        Route.Options options = options(hosts, passes);
         check(
                 "BACKEND_TLS",
                 verifies || options.tls().filter(Route.Tls::verified).isEmpty(),
@@ -118,10 +122,30 @@ record PortLabels(App app, int index) {
         return own + ":" + index;
     }
 
-    private Route.Options options(List<String> hosts) {
+    /** Edge does not see the requests of such a port, so labels about them would have no effect. */
+    private boolean passesTls(List<String> hosts) {
+        if (!flag("TLS_PASSTHROUGH", false)) {
+            return false;
+        }
+        check("TLS_PASSTHROUGH", !hosts.isEmpty(), name("VHOST") + " too");
+        for (String label : List.of(
+                "PATH",
+                "STICKY",
+                "REDIRECT_TO_HTTPS",
+                "USE_HSTS",
+                "HTTP_BACKEND_PROXYPASS_PATH",
+                "BACKEND_PROTOCOL",
+                "BACKEND_TLS")) {
+            one(label, "false", "", "no such label beside " + name("TLS_PASSTHROUGH"));
+        }
+        one("MODE", "tcp", "", "tcp beside " + name("TLS_PASSTHROUGH"));
+        return true;
+    }
+
+    private Route.Options options(List<String> hosts, boolean passes) {
         boolean h2 = one("BACKEND_PROTOCOL", "h1|h2", "h1", "h1 or h2").equals("h2");
         String usual = h2 || app.httpPorts().contains(index) ? "http" : "tcp";
-        boolean http = one("MODE", "http|tcp", usual, "http or tcp").equals("http") || !hosts.isEmpty();
+        boolean http = !passes && (one("MODE", "http|tcp", usual, "http or tcp").equals("http") || !hosts.isEmpty());
         Route.Options options = new Route.Options(
                 http,
                 h2,

@@ -15,11 +15,22 @@ import java.util.Optional;
 public record Route(String name, String service, int port, List<Rule> rules, Options options, List<Server> servers) {
     private static final int USUAL_WEIGHT = 100;
 
-    /** @param path how the path begins; empty for any */
-    public record Rule(String host, String path) {
+    /**
+     * A host that leads to the route.
+     *
+     * @param path how the path begins; empty for any
+     * @param passesTls whether it is for the host's TLS connections, which the tasks end themselves
+     */
+    public record Rule(String host, String path, boolean passesTls) {
         /** Whether it is for all hosts directly below its {@link #domain}. */
         public boolean isWildcard() {
             return host.startsWith("*.");
+        }
+
+        /** Whether the tasks of one of these routes end TLS for its host, so that edge needs no certificate. */
+        public boolean isPassedBy(List<Route> routes) {
+            Rule passed = new Rule(host, "", true);
+            return routes.stream().anyMatch(route -> route.rules().contains(passed));
         }
 
         /** The host without its first part. */
@@ -29,7 +40,7 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
 
         @Override
         public String toString() {
-            return host + path;
+            return passesTls ? "tls://" + host : host + path;
         }
     }
 

@@ -161,6 +161,17 @@ public record RoutePlanner(
 
     private Optional<Route.Server> server(PortLabels labels, App.Task task, Map<String, String> problems) {
         int port = labels.index() < task.ports().size() ? task.ports().get(labels.index()) : -1;
+        int inside = labels.index() < task.containerPorts().size()
+                ? task.containerPorts().get(labels.index())
+                : 0;
+        if (port < 1 && inside > 0 && PortLabels.ADDRESS.matcher(task.address()).matches()) {
+            return Optional.of(new Route.Server(
+                    task.id(),
+                    task.address(),
+                    inside,
+                    task.weight(),
+                    labels.app().responseTime()));
+        }
         if (port < 1) {
             problems.put(
                     labels.app().id() + " has tasks without a host port for its port " + labels.index()

@@ -2,6 +2,7 @@ package io.slipway.universe.edge.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,9 @@ class RoutePlannerTest {
             0_VHOST=a;0_BACKEND_TLS=true      | the option tls.task-ca
             0_PATH=/api                       | expected HAPROXY_0_VHOST too
         0_VHOST=a;0_PATH=api              | expected paths such as /api
-        0_PORT=70000                      | expected a port
+        0_TLS_PASSTHROUGH=true            | expected HAPROXY_0_VHOST too
+            0_TLS_PASSTHROUGH=y;0_VHOST=a;0_PATH=/b | expected no such label beside
+            0_PORT=70000                      | expected a port
         0_BACKEND_WEIGHT=heavy            | expected a whole number
         0_STICKY=maybe                    | expected true or false
         0_STICKY=true                     | HAPROXY_0_MODE is '': expected http
@@ -73,6 +76,20 @@ class RoutePlannerTest {
                 .startsWith("/bad is left out: ")
                 .contains(reason);
         assertThat(routes.all()).extracting(Route::service).containsExactly("/good");
+    }
+
+    @Test
+    void aPortWithoutAHostPortIsServedAtTheAddressOfItsContainer() {
+        Routes routes = planner.plan(NONE, App.versions(Json.parse("""
+                {"id": "/a", "labels": {"HAPROXY_GROUP": "external"}, "servicePorts": [1, 2], "containerPorts": [80, 81], "endpoints": [
+                 {"task": "a", "host": "h", "state": "READY", "ports": [-1, 31000], "address": "10.200.1.7"},
+                 {"task": "b", "host": "h", "state": "READY", "ports": [-1, 31001]}]}
+                """)));
+
+        assertThat(routes.all())
+                .map(route -> route.servers().toString())
+                .containsExactly("[10.200.1.7:80]", "[10.0.0.1:31000, 10.0.0.1:31001]");
+        assertThat(routes.problems()).singleElement().asString().contains("without a host port");
     }
 
     @Test
