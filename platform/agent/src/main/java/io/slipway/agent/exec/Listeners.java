@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @see <a href="https://docs.kernel.org/networking/proc_net_tcp.html">proc_net_tcp</a>
  */
-final class Listeners {
+public final class Listeners {
     private static final String LISTEN = "0A";
     private static final int INODE = 9;
 
@@ -49,6 +49,30 @@ final class Listeners {
         }
         own.removeAll(others);
         return Optional.of(own);
+    }
+
+    /** Whether a socket listens beyond loopback in the network of these processes, which is a container's own. */
+    public static boolean anyInNetworkOf(List<Long> processes) {
+        return processes.stream()
+                .limit(1)
+                .flatMap(process -> Stream.of("tcp", "tcp6").map(name -> Path.of("/proc/" + process + "/net", name)))
+                .anyMatch(Listeners::hasOpenSocket);
+    }
+
+    static boolean hasOpenSocket(Path table) {
+        try {
+            for (String line : Files.readAllLines(table)) {
+                String[] fields = line.strip().split(" +");
+                if (fields[3].equals(LISTEN)
+                        && (fields[1].matches("0+:.*")
+                                || !address(fields[1]).getAddress().isLoopbackAddress())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     private static void addOpenFiles(long process, Set<String> open) {

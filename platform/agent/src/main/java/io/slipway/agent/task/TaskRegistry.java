@@ -4,6 +4,7 @@ import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ImageCatalog;
 import io.slipway.agent.container.ImageSource;
+import io.slipway.agent.exec.Listeners;
 import io.slipway.agent.restart.MasterContact;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
@@ -96,13 +97,16 @@ public final class TaskRegistry {
         return run;
     }
 
-    /** Whether a task runs, and others can connect to this port of it. */
+    /** Whether a task runs, and others can connect to this port of it; 0 stands for any port of its own network. */
     public CompletableFuture<Boolean> accepts(TaskId task, int port, Duration timeout) {
         return tasks.values().stream()
                 .filter(run -> run.active() && run.record().task().taskId().equals(task))
                 .findFirst()
                 .flatMap(TaskRun::container)
-                .map(running -> services.prober().accepts(services.host(), running, port, timeout))
+                .map(running -> port == 0
+                        ? CompletableFuture.supplyAsync(
+                                () -> Listeners.anyInNetworkOf(running.processIds()), services.blocking())
+                        : services.prober().accepts(services.host(), running, port, timeout))
                 .orElse(CompletableFuture.completedFuture(false));
     }
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Without a health check, an old instance stays until the new one has run for a while and accepts connections. */
 class WarmupTest {
     private static final String WEB = "{'id':'/web','cmd':'old','labels':{'DCOS_SERVICE_NAME':'web'}}";
+    private static final String UNDECLARED =
+            "{'id':'/web','cmd':'old','portDefinitions':[],'labels':{'SLIPWAY_ALL_PORTS':'true'}}";
     private static final String POD = "{'id':'/web','containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},"
             + "'exec':{'command':{'shell':'old'}},'endpoints':[{'name':'http','hostPort':0}]}]}";
 
@@ -54,7 +56,7 @@ class WarmupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {WEB, POD})
+    @ValueSource(strings = {WEB, POD, UNDECLARED})
     void theOldInstanceStaysUntilTheNewOneListensAlsoAfterAFailover(String app) {
         change("", app);
         assertThat(commandsAfter(15)).containsExactly("new", "old");

@@ -37,6 +37,7 @@ record ClusterFacts(
         String group,
         boolean local,
         boolean confined,
+        boolean allPorts,
         List<App> present,
         List<String> jobs,
         Optional<Target.Edge> edge,
@@ -47,11 +48,12 @@ record ClusterFacts(
     private static final String LOOPBACK = "localhost|127(\\.[0-9]+){3}";
 
     /** Those of an installed cluster with edge and without policies. */
-    static ClusterFacts assumed(Project project, ComposeOptions options) {
+    static ClusterFacts assumed(Project project, ComposeOptions options, boolean allPorts) {
         return new ClusterFacts(
                 options.group(project, List.of()),
                 false,
                 false,
+                allPorts,
                 List.of(),
                 List.of(),
                 Optional.of(edge(Json.object(), options.hosts())),
@@ -77,6 +79,7 @@ record ClusterFacts(
                 group,
                 local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
+                false /*ALLPORTS*/,
                 present,
                 ifOffered(client.jobs()::list, List.<Job>of()).stream()
                         .map(Job::id)

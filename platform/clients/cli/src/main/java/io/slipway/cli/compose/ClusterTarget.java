@@ -1,6 +1,7 @@
 package io.slipway.cli.compose;
 
 import io.slipway.client.App;
+import io.slipway.client.Node;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Answers a translation from the facts of a cluster, and from the given sources of images and secrets. */
 record ClusterTarget(
@@ -28,6 +30,7 @@ record ClusterTarget(
         UnaryOperator<ImageFacts> inspection)
         implements Target {
     private static final int FIRST_UNPRIVILEGED = 1024;
+    private static final Pattern RANGE = Pattern.compile("([0-9]+)-([0-9]+)");
 
     /** For a translation that changes nothing in the cluster. */
     ClusterTarget(
@@ -94,6 +97,24 @@ record ClusterTarget(
     @Override
     public List<String> dataFolders(ImageFacts image) {
         return inspection.apply(image).dataFolders();
+    }
+
+    @Override
+    public boolean hasAllPorts() {
+        return facts.allPorts();
+    }
+
+    @Override
+    public List<Agent> agents() {
+        return facts.nodes().stream()
+                .map(node -> new Agent(node.isPublic(), port -> offers(node, port)))
+                .toList();
+    }
+
+    private static boolean offers(Node node, int port) {
+        return RANGE.matcher(node.json().at("resources", "ports").text(""))
+                .results()
+                .anyMatch(range -> Long.parseLong(range.group(1)) <= port && port <= Long.parseLong(range.group(2)));
     }
 
     @Override

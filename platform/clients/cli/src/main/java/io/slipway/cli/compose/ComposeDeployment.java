@@ -138,10 +138,11 @@ public final class ComposeDeployment {
         if (planned.published().isEmpty()) {
             return;
         }
-        Map<String, String> owners = facts.local() ? ownersAtLoopback() : ownersAtEdge();
+        Map<String, String> owners = facts.local() ? ownersAtLoopback() : ownersInCluster();
         for (PublishedPort port : planned.published()) {
             Optional<String> owner = Optional.ofNullable(
-                    owners.get((facts.local() ? port.address() : String.valueOf(port.port())) + "/" + port.protocol()));
+                    owners.get((facts.local() || port.isAtNode() ? port.address() : String.valueOf(port.port())) + "/"
+                            + port.protocol()));
             boolean orphan = owner.filter(planned.orphans()::contains).isPresent();
             boolean taken = owner.map(id -> orphan ? !request.removeOrphans : !isInGroup(id))
                     .orElseGet(() -> facts.local()
@@ -165,9 +166,11 @@ public final class ComposeDeployment {
     }
 
     /** A later claim of another app does not keep this group from being deployed again. */
-    private Map<String, String> ownersAtEdge() {
+    private Map<String, String> ownersInCluster() {
         Map<String, String> owners = new HashMap<>();
         for (App app : client.apps().withLabels(Translation.SERVICE_LABEL)) {
+            PublishedPort.openedByEngine(app.json())
+                    .forEach(port -> owners.merge(port, app.id(), (one, other) -> isInGroup(one) ? one : other));
             app.labels().forEach((label, port) -> {
                 if (label.matches("HAPROXY_[0-9]+_PORT")) {
                     owners.merge(port + "/tcp", app.id(), (one, other) -> isInGroup(one) ? one : other);
@@ -286,15 +289,6 @@ public final class ComposeDeployment {
 
     /** Says where the application answers. */
     public void reportPorts(Consumer<String> out) {
-        if (!facts.local() && !translation.published().isEmpty() && !ClusterFacts.edgeServes(client)) {
-            context.terminal()
-                    .note("slipway: warning: the published ports cannot be reached, "
-                            + "because no instance of edge is running and healthy.");
-            return;
-        }
-        translation
-                .published()
-                .forEach(port -> out.accept("Port " + port.containerPort() + "/" + port.protocol() + " of " + port.app()
-                        + " is at " + port.address() + "."));
+        new PortReport(context, client, facts, translation).print(out);
     }
 }

@@ -45,6 +45,9 @@ public final class ImportCommand extends ApiCommand {
             description = "Do not ask a cluster, but assume an installed one with edge. Also done if none answers.")
     private boolean offline;
 
+    @Option(names = "--container-network", description = "As --offline, for a cluster with the container network.")
+    private boolean network;
+
     @Mixin
     private ComposeOptions options = new ComposeOptions();
 
@@ -57,12 +60,12 @@ public final class ImportCommand extends ApiCommand {
     protected void run() {
         Notes notes = new Notes();
         Project project = options.read(context(), ComposeOptions.texts(context(), files), variables, notes);
-        boolean asks = !offline && client().listens();
-        if (!asks && !offline) {
+        boolean asks = !offline && !network && client().listens();
+        if (!asks && !offline && !network) {
             terminal().note("No cluster answers at " + url() + ", so this is for an installed one with edge.");
         }
         ClusterFacts facts =
-                asks ? ClusterFacts.of(client(), project, options) : ClusterFacts.assumed(project, options);
+                asks ? ClusterFacts.of(client(), project, options) : ClusterFacts.assumed(project, options, network);
         Set<String> needs = new LinkedHashSet<>();
         Translation translation = translate(project, facts, notes, needs);
         options.report(context(), notes);
@@ -76,7 +79,7 @@ public final class ImportCommand extends ApiCommand {
         ComposeOptions usual = new ComposeOptions();
         Project project = usual.read(context, texts, variables, notes);
         Translation translation =
-                translate(project, ClusterFacts.assumed(project, usual), notes, new LinkedHashSet<>());
+                translate(project, ClusterFacts.assumed(project, usual, false), notes, new LinkedHashSet<>());
         return new Definition(
                 translation.group(), path -> translation.place(path).toString());
     }

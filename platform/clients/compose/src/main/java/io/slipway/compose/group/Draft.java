@@ -14,6 +14,8 @@ import java.util.Map;
 final class Draft {
     private final Map<String, Place> places = new HashMap<>();
     private final List<WantedVolume> wanted = new ArrayList<>();
+    private final List<UnpublishedPort> unpublished = new ArrayList<>();
+    private boolean losesData;
     private Json json = Json.object();
 
     Draft(Service service) {
@@ -73,6 +75,23 @@ final class Draft {
 
     List<WantedVolume> wanted() {
         return wanted;
+    }
+
+    void open(UnpublishedPort port) {
+        unpublished.add(port);
+    }
+
+    List<UnpublishedPort> unpublished() {
+        return unpublished;
+    }
+
+    /** Records that its image has data which no volume keeps over a restart. */
+    void markUnkeptData() {
+        losesData = true;
+    }
+
+    boolean losesData() {
+        return losesData;
     }
 
     Json get(String path) {

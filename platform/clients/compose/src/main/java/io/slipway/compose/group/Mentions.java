@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The ports at which services call each other, as far as their settings, files and sources tell. Compose needs no
- * declaration of them, but between agents only declared ports work.
+ * declaration of them, but without the container network only declared ports work.
  */
 final class Mentions {
     private static final int FILES_MAX = 300;

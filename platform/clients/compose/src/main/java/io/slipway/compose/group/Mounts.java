@@ -28,6 +28,8 @@ record Mounts(
     /** The paths at which an app has volumes for its image, which is not inspected again; separated by colons. */
     private static final String IMAGE_LABEL = "SLIPWAY_COMPOSE_IMAGE_VOLUMES";
 
+    private static final String PLACEHOLDERS = "\\.(git)?keep|\\.gitignore";
+
     static boolean isExternal(Yaml declared) {
         return declared.get("external").isMap() || Quantities.flag(declared.get("external"));
     }
@@ -124,6 +126,7 @@ record Mounts(
                                 + path,
                         service.yaml());
             } else {
+                draft.markUnkeptData();
                 notes.addDataRisk(
                         service.yaml(),
                         "its data below " + path
@@ -220,7 +223,9 @@ record Mounts(
     /** Unless the file says what it is, a folder stays what it was, and a write is either kept or refused. */
     private void onCluster(Mount mount, Path source) {
         String choice = choice(mount);
-        boolean empty = hasNoContent(source);
+        // A data folder may be the one that has the Compose file.
+        boolean mayBeProject = choice.isEmpty() && !mount.isNeverWritten() && Files.isDirectory(source);
+        boolean empty = hasNoContent(source, PLACEHOLDERS + (mayBeProject ? "|(docker-)?compose\\.ya?ml|\\.env" : ""));
         if (choice.equals("volume")) {
             if (Files.isRegularFile(source)) {
                 throw mount.at()
@@ -297,10 +302,10 @@ record Mounts(
         return target.isLocal() && !target.isConfined();
     }
 
-    private static boolean hasNoContent(Path source) {
+    private static boolean hasNoContent(Path source, String ignored) {
         try {
             return LocalFiles.below(
-                            source, path -> String.valueOf(path.getFileName()).matches("\\.(git)?keep|\\.gitignore"), 1)
+                            source, path -> String.valueOf(path.getFileName()).matches(ignored), 1)
                     .isEmpty();
         } catch (UncheckedIOException e) {
             return false;

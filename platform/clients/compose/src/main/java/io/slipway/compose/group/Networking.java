@@ -4,17 +4,20 @@ import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Quantities;
 import io.slipway.yaml.Yaml;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Translates how a service is reached: by its names within the group, and at its published ports from outside. */
-record Networking(Service service, Draft draft, Target target, Notes notes, List<PublishedPort> published) {
+record Networking(
+        Service service, Draft draft, Target target, Notes notes, PortNeeds needs, List<PublishedPort> published) {
     static final String FIELDS = "ports expose networks network_mode links container_name";
 
-    private static final String MAPPINGS = "container/portMappings";
+    static final String MAPPINGS = "container/portMappings";
     private static final String LOOPBACK = "127.0.0.1";
     /** Each one takes a port of the agent, which has a thousand. */
     private static final int PORTS_MAX = 200;
@@ -24,7 +27,7 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
     private static final Set<Integer> USUALLY_HTTP = Set.of(80, 3000, 8000, 8080);
 
     /** @param inferred the ports that its image exposes or that others call */
-    void translate(List<String> inferred) {
+    void translate(Supplier<List<String>> inferred) {
         service.get("networks").fields().values().forEach(network -> notes.others(network, "aliases"));
         Yaml mode = service.get("network_mode");
         if (!mode.text().matches("|bridge|default|host|none")) {
@@ -52,29 +55,51 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
         }
     }
 
-    private void mappings(List<String> inferred) {
+    private void mappings(Supplier<List<String>> inferred) {
         draft.label("SLIPWAY_SHORT_NAMES", String.join(",", service.names()), service.yaml());
+        if (needs.allPorts()) {
+            draft.label(PortNeeds.LABEL, "true", service.yaml());
+        }
         draft.set(MAPPINGS, Json.array(List.of()), service.yaml());
         Set<String> mapped = new HashSet<>();
         for (Yaml port : service.get("ports").items()) {
             notes.others(port, "target published protocol host_ip mode name app_protocol");
             int inside = Quantities.ports(port.get("target")).get(0);
             mapped.add(inside + port.get("protocol").text());
-            draft.add(
-                    MAPPINGS,
-                    publish(port, inside, mapping(inside, port.get("protocol").text(), port)),
-                    port);
+            publish(port, inside);
         }
-        List<Yaml> exposed = new ArrayList<>(service.get("expose").items());
-        inferred.stream().sorted().forEach(port -> exposed.add(service.yaml().withText(port)));
-        for (Yaml port : exposed) {
-            String[] parts = (port.text() + "/tcp").split("/", 3);
-            for (int inside : Quantities.ports(port.withText(parts[0].replaceFirst(".*:", "")))) {
-                if (mapped.add(inside + parts[1])) {
-                    draft.add(MAPPINGS, mapping(inside, parts[1], port), port);
-                }
+        service.get("expose").items().forEach(port -> expose(port, mapped));
+        if (needsMore()) {
+            inferred.get().stream()
+                    .sorted()
+                    .forEach(port -> expose(service.yaml().withText(port), mapped));
+        }
+    }
+
+    private boolean needsMore() {
+        return draft.get(MAPPINGS).items().size() < needs.leading();
+    }
+
+    private void expose(Yaml port, Set<String> mapped) {
+        String[] parts = (port.text() + "/tcp").split("/", 3);
+        for (int inside : Quantities.ports(port.withText(parts[0].replaceFirst(".*:", "")))) {
+            if (mapped.add(inside + parts[1])) {
+                unpublished(inside, parts[1], port);
             }
         }
+    }
+
+    private void unpublished(int inside, String protocol, Yaml from) {
+        if (needsMore()) {
+            draft.open(new UnpublishedPort(
+                    service.id(), draft.get(MAPPINGS).items().size(), inside, protocol));
+            draft.add(MAPPINGS, mapping(inside, protocol, from), from);
+        }
+    }
+
+    /** Whether the file does not limit a port to one address. */
+    static boolean isForAll(Yaml port) {
+        return port.get("host_ip").text().matches("|0\\.0\\.0\\.0|::");
     }
 
     private Json mapping(int inside, String protocol, Yaml from) {
@@ -84,26 +109,57 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
         return Json.object().with("containerPort", inside).with("hostPort", 0).with("protocol", protocol);
     }
 
-    private Json publish(Yaml port, int inside, Json mapping) {
-        if (port.get("published").text().matches("0?")) {
-            return mapping;
-        }
-        int outside = Quantities.ports(port.get("published")).get(0);
-        for (PublishedPort other : published) {
-            if (other.port() == outside
-                    && other.protocol().equals(port.get("protocol").text())) {
-                notes.add(port, "port " + outside + " is not published again: " + other.app() + " has it");
-                return mapping;
+    private void publish(Yaml port, int inside) {
+        String protocol = port.get("protocol").text();
+        int outside = port.get("published").text().matches("0?")
+                ? 0
+                : Quantities.ports(port.get("published")).get(0);
+        if (!target.isLocal() && !isForAll(port)) {
+            if (outside > 0) {
+                refuse(
+                        port,
+                        outside,
+                        "the file limits it to " + port.get("host_ip").text()
+                                + (protocol.equals("tcp") ? "; " + forward(port) : ""));
             }
+            unpublished(inside, protocol, port);
+            return;
         }
-        if (target.isLocal()) {
-            return atLoopback(port, inside, outside, mapping);
+        Json mapping = mapping(inside, protocol, port);
+        NodePorts node = new NodePorts(service, draft, target, notes);
+        if (outside == 0 || isPublishedTwice(port, outside)) {
+            draft.add(MAPPINGS, mapping, port);
+        } else if (target.isLocal()) {
+            draft.add(MAPPINGS, atLoopback(port, inside, outside, mapping), port);
+        } else if (needs.allPorts() && node.takes(port, outside, speaksHttp(port, inside))) {
+            node.publish(port, outside, mapping);
+            published.add(new PublishedPort(service.id(), inside, protocol, PublishedPort.NODE, outside, port.place()));
+        } else {
+            obstacle(port, inside, outside)
+                    .ifPresentOrElse(
+                            why -> refuse(port, outside, why),
+                            () -> atEdge(port, inside, outside, target.edge().orElseThrow()));
+            draft.add(MAPPINGS, mapping, port);
         }
-        Optional<String> obstacle = obstacle(port, outside);
-        obstacle.ifPresentOrElse(
-                why -> notes.add(port, "port " + outside + " is not published: " + why),
-                () -> atEdge(port, inside, outside, target.edge().orElseThrow()));
-        return mapping;
+    }
+
+    private void refuse(Yaml port, int outside, String why) {
+        notes.add(port, "port " + outside + " is not published: " + why);
+    }
+
+    private String forward(Yaml port) {
+        return "'slipway port-forward " + service.id() + " "
+                + port.get("target").text() + "' reaches it";
+    }
+
+    private boolean isPublishedTwice(Yaml port, int outside) {
+        Optional<PublishedPort> first = published.stream()
+                .filter(other -> other.port() == outside
+                        && other.protocol().equals(port.get("protocol").text()))
+                .findFirst();
+        first.ifPresent(
+                other -> notes.add(port, "port " + outside + " is not published again: " + other.app() + " has it"));
+        return first.isPresent();
     }
 
     private Json atLoopback(Yaml port, int inside, int wanted, Json mapping) {
@@ -129,26 +185,58 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
         return mapping.with("labels", Json.object().with("VIP_0", LOOPBACK + ":" + outside));
     }
 
-    private Optional<String> obstacle(Yaml port, int outside) {
-        String forward = "'slipway port-forward " + service.id() + " "
-                + port.get("target").text() + "' reaches it";
+    private Optional<String> obstacle(Yaml port, int inside, int outside) {
         Target.Edge edge = target.edge().orElse(null);
         if (!port.get("protocol").text().equals("tcp")) {
             return Optional.of(
-                    "edge only serves TCP; 'slipway app tasks " + service.id() + "' shows its ports on the nodes");
-        }
-        if (!port.get("host_ip").text().matches("|0\\.0\\.0\\.0|::")) {
-            return Optional.of("the file limits it to " + port.get("host_ip").text() + "; " + forward);
+                    needs.allPorts()
+                            ? "edge only serves its TCP side, to which clients of HTTP/3 fall back"
+                            : "edge only serves TCP; 'slipway app tasks " + service.id()
+                                    + "' shows its ports on the nodes");
         }
         if (edge == null) {
-            return Optional.of("that needs 'slipway package install edge'; " + forward);
+            return Optional.of("that needs 'slipway package install edge'"
+                    + (needs.allPorts() ? " or 'mode: host'; " : "; ") + forward(port));
         }
-        if (outside == edge.httpPort() && edge.hosts().isEmpty()) {
+        if (outside == edge.httpsPort() && (!needs.allPorts() || speaksHttp(port, inside))) {
+            return Optional.of("edge ends TLS there; give edge the certificate, or choose another port");
+        }
+        if (isShared(outside, edge) && hosts(outside, edge).isEmpty()) {
             return Optional.of("edge shares it among host names; give one with --host");
         }
-        return outside == edge.httpsPort()
-                ? Optional.of("edge ends TLS there; give edge the certificate, or choose another port")
+        return outside == edge.httpsPort() && !port.has("app_protocol") && edgeHasEndedTls(inside, edge)
+                ? Optional.of("edge has ended TLS for its host so far; 'app_protocol: https' passes it to the service")
                 : Optional.empty();
+    }
+
+    /** An unchanged file must not take a running site away from edge's certificate. */
+    private boolean edgeHasEndedTls(int inside, Target.Edge edge) {
+        Json app = new EarlierData(target.present()).app(service).orElse(Json.object());
+        Map<String, Json> labels = app.get("labels").fields();
+        return app.at("container", "portMappings").items().stream()
+                        .anyMatch(one -> one.get("containerPort").number(0) == inside)
+                && labels.keySet().stream().noneMatch(name -> name.endsWith("_TLS_PASSTHROUGH"))
+                && labels.entrySet().stream()
+                        .filter(label -> label.getKey().endsWith("_VHOST"))
+                        .flatMap(label -> Stream.of(label.getValue().text("").split(",")))
+                        .anyMatch(hosts(edge.httpsPort(), edge)::contains);
+    }
+
+    private static boolean isShared(int outside, Target.Edge edge) {
+        return outside == edge.httpPort() || outside == edge.httpsPort();
+    }
+
+    /** A client of TLS names no host if it connects to an address. */
+    private static List<String> hosts(int outside, Target.Edge edge) {
+        return edge.hosts().stream()
+                .filter(host -> outside != edge.httpsPort() || !host.matches("[0-9.]+"))
+                .toList();
+    }
+
+    private static boolean speaksHttp(Yaml port, int inside) {
+        return port.get("app_protocol")
+                .text(USUALLY_HTTP.contains(inside) ? "http" : "")
+                .equals("http");
     }
 
     private void atEdge(Yaml port, int inside, int outside, Target.Edge edge) {
@@ -157,15 +245,21 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
         }
         String prefix = "HAPROXY_" + draft.get(MAPPINGS).items().size() + "_";
         draft.label(prefix + "GROUP", edge.group(), port);
-        draft.label(prefix + "PORT", outside == edge.httpPort() ? "0" : String.valueOf(outside), port);
-        if (outside == edge.httpPort()) {
-            draft.label(prefix + "VHOST", String.join(",", edge.hosts()), port);
-        } else if (port.get("app_protocol")
-                .text(USUALLY_HTTP.contains(inside) ? "http" : "")
-                .equals("http")) {
+        draft.label(prefix + "PORT", isShared(outside, edge) ? "0" : String.valueOf(outside), port);
+        if (outside == edge.httpsPort()) {
+            draft.label(prefix + "TLS_PASSTHROUGH", "true", port);
+        }
+        if (isShared(outside, edge)) {
+            draft.label(prefix + "VHOST", String.join(",", hosts(outside, edge)), port);
+        } else if (speaksHttp(port, inside)) {
             draft.label(prefix + "MODE", "http", port);
         }
         published.add(new PublishedPort(
-                service.id(), inside, "tcp", edge.hosts().stream().findFirst().orElse("edge"), outside, port.place()));
+                service.id(),
+                inside,
+                "tcp",
+                hosts(outside, edge).stream().findFirst().orElse("edge"),
+                outside,
+                port.place()));
     }
 }

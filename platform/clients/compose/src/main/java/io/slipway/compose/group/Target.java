@@ -3,6 +3,7 @@ package io.slipway.compose.group;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** What a translation has to know about the cluster that will run it. */
 public interface Target {
@@ -36,6 +37,23 @@ public interface Target {
     default List<String> dataFolders(ImageFacts image) {
         return image.dataFolders();
     }
+
+    /** Whether short names lead to all ports of a container, as on the container network. */
+    default boolean hasAllPorts() {
+        return false;
+    }
+
+    /** Its agents, for the ports that are published at a node. */
+    default List<Agent> agents() {
+        return List.of();
+    }
+
+    /**
+     * An agent.
+     *
+     * @param offers whether a port is among its resources
+     */
+    record Agent(boolean isPublic, IntPredicate offers) {}
 
     /** The load balancer, if there is one. */
     Optional<Edge> edge();

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A Compose application as the definition of a group for {@code slipway deploy}. */
 public final class Translation {
@@ -40,7 +41,7 @@ public final class Translation {
     private final Target target;
     private final Notes notes;
     private final List<Service> services;
-    private final Mentions mentions;
+
     private final Map<String, ImageFacts> built = new HashMap<>();
     private final Map<String, Place> places = new HashMap<>();
     private final List<Json> apps = new ArrayList<>();
@@ -50,12 +51,14 @@ public final class Translation {
     private final List<Json> jobs = new ArrayList<>();
     private final List<PublishedPort> published = new ArrayList<>();
 
+    private final List<UnpublishedPort> unpublished = new ArrayList<>();
+    private @Nullable Mentions mentions;
+
     private Translation(Project project, Target target, Notes notes) {
         this.project = project;
         this.target = target;
         this.notes = notes;
         this.services = Service.allOf(project, target, notes);
-        this.mentions = notes.attempt(() -> new Mentions(services), () -> new Mentions(List.of()));
     }
 
     /**
@@ -102,6 +105,11 @@ public final class Translation {
         return List.copyOf(published);
     }
 
+    /** The ports that are open at the services' nodes although the file does not publish them. */
+    public List<UnpublishedPort> unpublished() {
+        return List.copyOf(unpublished);
+    }
+
     /** The line that a field of the group, such as {@code /apps(0)/mem} or {@code /shop/db:/mem}, comes from. */
     public Place place(String path) {
         return places.entrySet().stream()
@@ -111,13 +119,22 @@ public final class Translation {
                 .orElse(project.model().place());
     }
 
-    private void translate() {
+    /** The files of the project are only searched if a service needs it. */
+    private Mentions mentions() {
+        if (mentions != null) {
+            return mentions;
+        }
+        mentions = notes.attempt(() -> new Mentions(services), () -> new Mentions(List.of()));
         for (Yaml config : project.model().get("configs").fields().values()) {
             mentions.search(
                     config.has("file")
                             ? LocalFiles.skim(Path.of(config.get("file").text()))
                             : config.get("content").text());
         }
+        return mentions;
+    }
+
+    private void translate() {
         notes.attempt(this::networks);
         services.stream()
                 .filter(service -> service.has("build"))
@@ -145,6 +162,7 @@ public final class Translation {
                     .replacedBy(service, draft, orphans())
                     .forEach(replaced::add);
             wanted.addAll(draft.wanted());
+            unpublished.addAll(draft.unpublished());
             List<Json> list = service.isJob() ? jobs : apps;
             String prefix = (service.isJob() ? "/releaseJobs(" : "/apps(") + list.size() + ")";
             draft.places().forEach((path, place) -> places.put(prefix + path, place));
@@ -168,7 +186,7 @@ public final class Translation {
                 .values()
                 .forEach(network -> notes.others(
                         network.get("driver").text().matches("bridge|overlay") ? network.without("driver") : network,
-                        "name attachable"));
+                        Mounts.isExternal(network) ? "name attachable" : "name attachable external"));
         List<Set<String>> joined = services.stream()
                 .map(service -> service.get("networks").fields().keySet())
                 .map(names -> names.isEmpty() ? Set.of("default") : names)
@@ -197,10 +215,12 @@ public final class Translation {
         Copies copies = new Copies(draft, target, notes);
         notes.attempt(() -> copies.addGrants(service, project));
         notes.attempt(() -> new Mounts(service, image, draft, copies, project, target, notes).translate(services));
-        new Networking(service, draft, target, notes, published)
-                .translate(Stream.concat(image.ports().stream(), mentions.of(service).stream())
+        PortNeeds needs = PortNeeds.of(service, services, draft, target, notes);
+        new Networking(service, draft, target, notes, needs, published)
+                .translate(() -> Stream.concat(image.ports().stream(), mentions().of(service).stream())
                         .toList());
         if (!target.isLocal()
+                && !needs.allPorts()
                 && notes.errors().isEmpty()
                 && services.size() > 1
                 && draft.get("container/portMappings").equals(Json.array(List.of()))) {
@@ -208,12 +228,24 @@ public final class Translation {
         }
 
         order(service, draft);
+        extend(service, draft);
+        return draft;
+    }
+
+    /** Adds what {@code x-slipway} says. */
+    private void extend(Service service, Draft draft) {
+        Yaml shares = service.get(Service.EXTENSION, "shareWith");
+        List<String> teams = shares.isScalar() ? List.of(shares.text()) : shares.texts();
+        if (!teams.isEmpty()) {
+            draft.label("SLIPWAY_SHARE", String.join(",", teams), shares);
+        }
         BackupLabels.add(service.get(Service.EXTENSION, "backup"), draft, notes);
         if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
             draft.label(DataUse.MOVABLE_LABEL, "true", service.get(Service.EXTENSION, "movable"));
         }
         Yaml overlay = service.get(Service.EXTENSION)
                 .without("movable")
+                .without("shareWith")
                 .without(Mounts.CHOICES)
                 .without("backup")
                 .without("job")
@@ -228,7 +260,6 @@ public final class Translation {
                                     .collect(Collectors.joining(" ")));
         }
         draft.overlay(overlay);
-        return draft;
     }
 
     private ImageFacts image(Service service, Draft draft) {

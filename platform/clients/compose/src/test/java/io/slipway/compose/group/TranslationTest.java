@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,57 +28,6 @@ class TranslationTest {
     Path folder;
 
     private final Notes notes = new Notes();
-
-    private record Cluster(boolean isLocal, boolean isConfined, List<Json> present, GroupVolumes volumes)
-            implements Target {
-        Cluster(boolean isLocal, boolean isConfined, List<Json> present) {
-            this(isLocal, isConfined, present, GroupVolumes.NONE);
-        }
-
-        Cluster(boolean isLocal, boolean isConfined) {
-            this(isLocal, isConfined, List.of());
-        }
-
-        @Override
-        public double total(String resource) {
-            return resource.equals("cpus") ? 2 : 8192;
-        }
-
-        @Override
-        public String group() {
-            return "/shop";
-        }
-
-        @Override
-        public boolean mayListenAt(int port) {
-            return port >= 1024;
-        }
-
-        @Override
-        public Optional<Edge> edge() {
-            return Optional.of(new Edge("external", 80, 443, List.of("shop.example")));
-        }
-
-        @Override
-        public Optional<String> sharedNode(String volume) {
-            return Optional.of("node-1");
-        }
-
-        @Override
-        public ImageFacts image(Build build) {
-            return new ImageFacts(build.repository() + ":built", build.ports());
-        }
-
-        @Override
-        public ImageFacts image(String name) {
-            return ImageFacts.byName(name);
-        }
-
-        @Override
-        public String secret(String path, String value) {
-            return path;
-        }
-    }
 
     private Translation translate(Target target, String services) {
         SourceText text = new SourceText(
@@ -241,6 +189,12 @@ class TranslationTest {
                 .hasMessageContaining("/typo");
         assertThatThrownBy(() -> apps(TEAM, "db: {image: mysql, volumes: ['./uploads:/var/lib/mysql']}"))
                 .hasMessageContaining("fills a volume with them once");
+    }
+
+    @Test
+    void aFolderThatOnlyHasTheComposeFileIsForData() throws IOException {
+        write("compose.yaml", "services:");
+        assertThat(app(TEAM, "volumes: ['.:/etc/vpn']")).contains("/etc/vpn,mode:RW,persistent");
     }
 
     private static Volume own(String app, String path, String... names) {

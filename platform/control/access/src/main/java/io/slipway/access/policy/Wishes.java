@@ -151,6 +151,11 @@ final class Wishes {
             case "network" -> network(field, value);
             case "volume" -> bind(field, value.split(":", -1));
             case "sysctl", "ulimit" -> add(field, Power.PARAMETER, key + ":" + value.split("=", 2)[0]);
+            case "publish" ->
+                add(
+                        field,
+                        Power.PARAMETER,
+                        value.matches("0[.]0[.]0[.]0:[0-9]+:[0-9]+/[a-z]+") ? key + ":" + value.split(":", 3)[1] : key);
             case "security-opt" -> securityOption(field, value.replace('=', ':'));
             default -> add(field, Power.PARAMETER, key);
         }

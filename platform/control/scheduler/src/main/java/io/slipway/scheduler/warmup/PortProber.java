@@ -9,6 +9,9 @@ import java.util.concurrent.CompletableFuture;
 /** Lets agents connect to their tasks. Thread-safe; does not block. */
 @FunctionalInterface
 public interface PortProber {
+    /** Asks whether a container listens at any port. Agents that cannot tell take it for a closed port. */
+    int ANY_PORT = 0;
+
     /** For a scheduler that does not reach agents. */
     PortProber NONE = (agent, task, ports) -> CompletableFuture.completedFuture(Optional.empty());
 

@@ -33,6 +33,9 @@ final class Warmup {
     /** Edge has taken out a task that did not listen yet, and puts it back at its next check, within 2 s. */
     private static final Duration NEXT_CHECK = Duration.ofSeconds(3);
 
+    /** The index that stands for all ports of an app which declares none. */
+    private static final int UNDECLARED = Integer.MAX_VALUE;
+
     private static final int PROBES_MAX = 100;
     private static final int OLD_PROBES = 3;
 
@@ -75,7 +78,8 @@ final class Warmup {
         return probe(instance, ports)
                 .handle((open, failure) -> ports.entrySet().stream()
                         .filter(port -> failure == null && open.orElse(Set.of()).contains(port.getValue()))
-                        .map(port -> successor(old.portRequests(), port.getKey()))
+                        .map(port ->
+                                port.getKey() == UNDECLARED ? UNDECLARED : successor(old.portRequests(), port.getKey()))
                         .collect(Collectors.toSet()));
     }
 
@@ -96,7 +100,7 @@ final class Warmup {
     }
 
     /** The numbers at which its agent reaches the TCP ports of an instance, by their indexes. */
-    private static Map<Integer, Integer> tcpPorts(RunSpec version, Instance instance) {
+    private Map<Integer, Integer> tcpPorts(RunSpec version, Instance instance) {
         List<PortRequest> requests = version.portRequests();
         List<Integer> onHost = instance.placed().ports();
         Map<Integer, Integer> ports = new TreeMap<>();
@@ -108,7 +112,14 @@ final class Warmup {
                 ports.put(i, number);
             }
         }
+        if (hasOnlyUndeclaredPorts()) {
+            ports.put(UNDECLARED, PortProber.ANY_PORT);
+        }
         return ports;
+    }
+
+    private boolean hasOnlyUndeclaredPorts() {
+        return app.portRequests().isEmpty() && "true".equals(app.labels().get("SLIPWAY_ALL_PORTS"));
     }
 
     private CompletableFuture<Optional<Set<Integer>>> probe(Instance instance, Map<Integer, Integer> ports) {
@@ -160,7 +171,9 @@ final class Warmup {
             boolean open = probe.getNow(Optional.empty())
                     .map(found -> found.containsAll(ports.values()))
                     .orElse(true);
-            if (open || (ProxyKind.of(app).isEmpty() && StoredTimes.hasPassed(instance.since(), PATIENCE, now))) {
+            if (open
+                    || ((ProxyKind.of(app).isEmpty() || hasOnlyUndeclaredPorts())
+                            && StoredTimes.hasPassed(instance.since(), PATIENCE, now))) {
                 accepting.put(task, now);
             }
         }

@@ -1,0 +1,69 @@
+package io.slipway.cli.compose;
+
+import io.slipway.cli.connection.Context;
+import io.slipway.client.ClientException;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
+import io.slipway.compose.group.PublishedPort;
+import io.slipway.compose.group.Translation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Says where the ports of a deployed Compose application are open. */
+record PortReport(Context context, SlipwayClient client, ClusterFacts facts, Translation translation) {
+    void print(Consumer<String> out) {
+        boolean edgeIsDown = !facts.local()
+                && !translation.published().stream().allMatch(PublishedPort::isAtNode)
+                && !ClusterFacts.edgeServes(client);
+        if (edgeIsDown) {
+            context.terminal()
+                    .note("slipway: warning: the published ports cannot be reached, "
+                            + "because no instance of edge is running and healthy.");
+        }
+        Map<String, List<Task>> tasks = new HashMap<>();
+        for (PublishedPort port : translation.published()) {
+            String subject = "Port " + port.containerPort() + "/" + port.protocol() + " of " + port.app() + " is at ";
+            if (port.isAtNode()) {
+                String at = tasks.computeIfAbsent(port.app(), this::tasks).stream()
+                        .map(task -> task.host() + ":" + port.port())
+                        .collect(Collectors.joining(", "));
+                out.accept(subject + (at.isEmpty() ? "port " + port.port() + " of its node" : at)
+                        + ", and moves with its task.");
+            } else if (!edgeIsDown) {
+                out.accept(subject + port.address() + ".");
+            }
+        }
+        if (!facts.local()) {
+            printUnpublished(tasks);
+        }
+    }
+
+    private void printUnpublished(Map<String, List<Task>> tasks) {
+        List<String> lines = translation.unpublished().stream()
+                .flatMap(port -> tasks.computeIfAbsent(port.app(), this::tasks).stream()
+                        .filter(task -> port.index() < task.ports().size())
+                        .map(task -> "  " + port.containerPort() + "/" + port.protocol() + " of " + port.app() + " at "
+                                + task.host() + ":" + task.ports().get(port.index())))
+                .toList();
+        if (!lines.isEmpty()) {
+            context.terminal()
+                    .note("These ports are not published, but open at their nodes"
+                            + (facts.allPorts() ? ":" : "; a deployment after 'slipway network on' closes them:"));
+            lines.forEach(context.terminal()::note);
+        }
+    }
+
+    private List<Task> tasks(String app) {
+        try {
+            return client.apps().find(app).stream()
+                    .flatMap(found -> found.tasks().stream())
+                    .filter(Task::running)
+                    .toList();
+        } catch (ClientException e) {
+            return List.of(); // the release is live, and a missing address must not make it fail
+        }
+    }
+}
