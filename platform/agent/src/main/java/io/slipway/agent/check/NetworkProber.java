@@ -54,6 +54,7 @@ public final class NetworkProber {
 
     private final HttpClient client;
     private final HostLookup hosts;
+    private final TeamReach reach;
 
     /** @param threads process responses, without blocking */
     public NetworkProber(Executor threads) {
@@ -70,6 +71,28 @@ public final class NetworkProber {
                 .sslContext(TlsContexts.unverified())
                 .executor(threads)
                 .build();
+        this.reach = TeamReach.ALL;
+    }
+
+    private NetworkProber(NetworkProber shared, TeamReach reach) {
+        this.client = shared.client;
+        this.hosts = shared.hosts;
+        this.reach = reach;
+    }
+
+    /** Returns a prober that only connects to what a task's team may reach, also after a redirect. */
+    public NetworkProber within(TeamReach team) {
+        return new NetworkProber(this, team);
+    }
+
+    private CompletableFuture<Try> ifAllowed(URI server, boolean first, Supplier<CompletableFuture<Try>> probe) {
+        return reach.checkAsync(server)
+                .handle((allowed, failure) -> failure == null
+                        ? probe.get()
+                        : CompletableFuture.completedFuture(new Try(
+                                Prober.Answer.failure(server + ": " + words(failure, Duration.ZERO)),
+                                first && isRefusal(failure))))
+                .thenCompose(Function.identity());
     }
 
     /**
@@ -201,6 +224,11 @@ public final class NetworkProber {
                 .timeout(visit.timeout)
                 .header("User-Agent", "slipway-health-check")
                 .build();
+        return ifAllowed(uri, visit.redirects == 0, () -> send(request, visit));
+    }
+
+    private CompletableFuture<Try> send(HttpRequest request, Visit visit) {
+        URI uri = visit.uri;
         BodyStart body = new BodyStart();
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(body))
                 .handle((response, failure) -> response == null
@@ -252,7 +280,11 @@ public final class NetworkProber {
                 : Prober.Answer.failure(words + Prober.Answer.EXPECTED_STATUS + reason);
     }
 
-    private static CompletableFuture<Try> tcp(String host, int port, Duration timeout) {
+    private CompletableFuture<Try> tcp(String host, int port, Duration timeout) {
+        return ifAllowed(URI.create("tcp://" + bracketed(host) + ":" + port), true, () -> connect(host, port, timeout));
+    }
+
+    private static CompletableFuture<Try> connect(String host, int port, Duration timeout) {
         CompletableFuture<Try> answer = new CompletableFuture<>();
         String what = "connection to " + bracketed(host) + ":" + port;
         try {

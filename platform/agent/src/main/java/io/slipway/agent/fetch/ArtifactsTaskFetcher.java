@@ -55,7 +55,8 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
                     order.uris().stream().map(ArtifactsTaskFetcher::item).toList();
             List<String> asUser =
                     items.stream().anyMatch(FetchItem::local) ? order.asUser().get() : List.of();
-            FetchRequest request = new FetchRequest(items, order.sandbox(), order.locks(), order.token(), asUser);
+            FetchRequest request =
+                    new FetchRequest(items, order.sandbox(), order.locks(), order.token(), asUser, order.servers());
             cancellation.check();
             fetcher.fetch(request, step -> progress.accept(words(step)), cancellation);
         });

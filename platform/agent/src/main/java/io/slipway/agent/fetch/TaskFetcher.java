@@ -1,6 +1,7 @@
 package io.slipway.agent.fetch;
 
 import io.slipway.mesosapi.CommandInfo;
+import io.slipway.runtime.web.ServerCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,13 +69,15 @@ public interface TaskFetcher {
      * @param asUser supplies the command to put before a program so that it runs as the task's user; empty for the
      *     agent's own. Local files are read with this user's rights. Blocks; fails with a {@link
      *     io.slipway.agent.container.LaunchException}
+     * @param servers decides which servers the task may have files from
      */
     record Order(
             List<CommandInfo.Uri> uris,
             Path sandbox,
             @Nullable URI locks,
             @Nullable String token,
-            Supplier<List<String>> asUser) {
+            Supplier<List<String>> asUser,
+            ServerCheck servers) {
         /** Copies the list. */
         public Order {
             uris = List.copyOf(uris);

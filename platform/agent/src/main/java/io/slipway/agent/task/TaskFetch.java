@@ -9,6 +9,7 @@ import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.artifacts.image.ImageArchive;
 import io.slipway.runtime.files.Sha256;
+import io.slipway.runtime.web.ServerCheck;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,8 @@ final class TaskFetch {
                 record.sandbox(),
                 lockFilesUrl(record),
                 record.token(),
-                container::asUser);
+                container::asUser,
+                ServerCheck.NONE);
         Consumer<String> progress = message -> {
             log.progress(message);
             threads.onLoop(() -> listener.progress(message));
@@ -131,7 +133,7 @@ final class TaskFetch {
                         .frontDoor()
                         .map(door -> door.resolve("/package/locks/"))
                         .orElse(null);
-        return new TaskFetcher.Order(List.of(), record.sandbox(), locks, record.token(), List::of);
+        return new TaskFetcher.Order(List.of(), record.sandbox(), locks, record.token(), List::of, ServerCheck.NONE);
     }
 
     /** Makes a running fetch fail soon. */

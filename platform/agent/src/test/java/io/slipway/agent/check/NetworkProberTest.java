@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -212,6 +213,42 @@ class NetworkProberTest {
             } finally {
                 picky.stop(0);
             }
+        }
+    }
+
+    @Test
+    void aCheckReachesItsOwnPortsButNoneThatIsClosedToItsTeam() throws Exception {
+        HttpServer own = serve(HttpServer.create(anyPort(), 0), 200);
+        HttpServer other = serve(HttpServer.create(anyPort(), 0), 200);
+        int ownPort = own.getAddress().getPort();
+        int otherPort = other.getAddress().getPort();
+        own.createContext("/away", exchange -> {
+            exchange.getResponseHeaders().set("Location", "http://127.0.0.1:" + otherPort + "/health");
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
+        AtomicBoolean shared = new AtomicBoolean();
+        Prober confined = new NetworkProber(threads)
+                .within(new TeamReach(any -> true, any -> shared.get(), any -> false)
+                        .owning(container, "127.0.0.1", port -> port == ownPort))
+                .of("127.0.0.1", container);
+        try {
+            assertThat(Await.get(confined.probe(new HealthCheck.Tcp(ownPort), TIMEOUT))
+                            .kind())
+                    .isEqualTo(Prober.Answer.Kind.SUCCESS);
+            for (HealthCheck.Probe probe : List.of(
+                    new HealthCheck.Tcp(otherPort),
+                    new HealthCheck.Http("http", "127.0.0.1", otherPort, "/health", false, false),
+                    new HealthCheck.Http("http", null, ownPort, "/away", false, true))) {
+                shared.set(false);
+                assertThat(Await.get(confined.probe(probe, TIMEOUT)).words())
+                        .contains(otherPort + " is closed to the task's team");
+                shared.set(true);
+                assertThat(Await.get(confined.probe(probe, TIMEOUT)).kind()).isEqualTo(Prober.Answer.Kind.SUCCESS);
+            }
+        } finally {
+            own.stop(0);
+            other.stop(0);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.artifacts;
 
+import io.slipway.runtime.web.ServerCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,17 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param token sent to that address only, as {@code Authorization: token=}; null if none is needed
  * @param asUser a command prefix that runs a program as the task's user, who must have read access to local files;
  *     empty if that is the fetcher's own user
+ * @param servers decides about the addresses that the task has chosen, and where they redirect to
  */
 public record FetchRequest(
         List<FetchItem> items,
         Path sandbox,
         @Nullable URI locks,
         @Nullable String token,
-        List<String> asUser) {
+        List<String> asUser,
+        ServerCheck servers) {
     /** Copies. */
     public FetchRequest {
         items = List.copyOf(items);
         asUser = List.copyOf(asUser);
+    }
+
+    /** For a task that may reach every server. */
+    public FetchRequest(
+            List<FetchItem> items, Path sandbox, @Nullable URI locks, @Nullable String token, List<String> asUser) {
+        this(items, sandbox, locks, token, asUser, ServerCheck.NONE);
     }
 
     /** For a task of the fetcher's own user. */

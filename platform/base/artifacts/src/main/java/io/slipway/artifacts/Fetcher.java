@@ -78,12 +78,13 @@ public final class Fetcher implements AutoCloseable {
         request.items().forEach(item -> Destination.of(item, request.sandbox()));
         ClusterFiles cluster = ClusterFiles.of(request, cache, downloads.parts());
         return run(cluster, listener, cancellation, job -> {
+            Downloads checked = downloads.checking(request.servers());
             List<Path> paths = new ArrayList<>();
             for (FetchItem item : request.items()) {
                 paths.add(
                         MavenUri.isOne(item.uri())
-                                ? classPaths(job).fetch(item, request)
-                                : new SingleFile(cache, downloads, config.archives(), ids, job).fetch(item, request));
+                                ? new ClassPaths(cache, maven, checked, config.downloads(), job).fetch(item, request)
+                                : new SingleFile(cache, checked, config.archives(), ids, job).fetch(item, request));
             }
             return new FetchResult(paths, job.meter().progress());
         });

@@ -11,6 +11,7 @@ import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.web.ServerCheck;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -218,6 +219,28 @@ class HttpFetchTest {
         });
         fetch(FetchItem.of(server.uri("/secret.bin").toString().replace("http://", "http://joe:hush@")));
         assertThat(sandbox.resolve("secret.bin")).hasBinaryContent(CONTENT);
+    }
+
+    @Test
+    void aRedirectDoesNotLeadToAServerThatIsClosedToTheTask() {
+        try (ScriptedServer closed = new ScriptedServer()) {
+            server.at("/a", exchange -> {
+                exchange.getResponseHeaders().set("Location", closed.uri("/b").toString());
+                exchange.sendResponseHeaders(302, -1);
+            });
+            FetchRequest request =
+                    new FetchRequest(List.of(cached(server.uri("/a"))), sandbox, null, null, List.of(), uri -> {
+                        if (uri.getPort() == closed.uri("/").getPort()) {
+                            throw new ServerCheck.Refusal("it is closed");
+                        }
+                    });
+
+            assertFails(
+                    Code.REFUSED,
+                    "it is closed",
+                    () -> fetcher.fetch(request, FetchListener.SILENT, new Cancellation()));
+            assertThat(closed.asked()).isEmpty();
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.slipway.frontdoor;
 
 import io.slipway.access.http.Visitors;
+import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.marathonapi.PathId;
 import io.slipway.routing.ServiceAccess;
@@ -23,7 +24,7 @@ public record ServiceAuthorization(Visitors visitors, TeamPages pages, Function<
                 request,
                 app,
                 decision instanceof Visitors.Admitted admitted
-                        ? new Decision.Allowed(admitted.fields())
+                        ? new Decision.Allowed(admitted.fields(), Headers.NONE, admitted.guest())
                         : new Decision.Denied(((Visitors.Refused) decision).answer()));
     }
 

@@ -70,7 +70,7 @@ public record TeamPages(PagePorts ports, Function<PathId, PageOrigin> origins) {
                 && request.headers().first("Authorization").isEmpty();
         return person && origin instanceof PageOrigin.Own own
                 ? new Decision.Denied(toOwnPort(own, app))
-                : new Decision.Allowed(allowed.fields(), INERT);
+                : new Decision.Allowed(allowed.fields(), INERT, allowed.guest());
     }
 
     private HttpResponse toOwnPort(PageOrigin.Own own, PathId app) {

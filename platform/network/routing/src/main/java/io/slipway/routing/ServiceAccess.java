@@ -15,10 +15,11 @@ public interface ServiceAccess {
          *
          * @param fields what the service gets
          * @param added to its response
+         * @param guest whether the caller has no role for the service, so that the front door does not vouch for it
          */
-        record Allowed(Headers fields, Headers added) implements Decision {
+        record Allowed(Headers fields, Headers added, boolean guest) implements Decision {
             public Allowed(Headers fields) {
-                this(fields, Headers.NONE);
+                this(fields, Headers.NONE, false);
             }
         }
 

@@ -126,11 +126,12 @@ public final class ServiceProxy implements HttpHandler {
             ServiceAccess.Decision.Allowed allowed) {
         ProxyHeaders headers =
                 new ProxyHeaders(route, request.headers().first("Host").orElse(""));
+        Headers fields = headers.toService(request, allowed.fields(), secure);
         return new HttpResponse.Relay(
                 allowed.added(),
                 service.balancer().choose(route.backends(), route.labels().sticky() ? client(request) : null),
                 route.labels().stripped() ? route.segments() : 0,
-                vouched(route, loggedIn(route, headers.toService(request, allowed.fields(), secure))),
+                allowed.guest() ? fields : vouched(route, loggedIn(route, fields)),
                 (name, value) ->
                         access.setsSessionCookie(name, value) ? Optional.empty() : headers.toClient(name, value));
     }

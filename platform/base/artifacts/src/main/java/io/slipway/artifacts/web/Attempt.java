@@ -9,6 +9,7 @@ import io.slipway.artifacts.web.Downloads.Request;
 import io.slipway.artifacts.web.Downloads.TemporaryFailure;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
+import io.slipway.runtime.web.ServerCheck;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +47,8 @@ final class Attempt {
             try (InputStream body = response.body()) {
                 return conclude(response, body, clock);
             }
+        } catch (ServerCheck.Refusal e) {
+            throw new ArtifactException(Code.REFUSED, "cannot download " + request + ": " + e.getMessage(), e);
         } catch (WebClient.RedirectException e) {
             throw new ArtifactException(
                     Code.REFUSED, "cannot download " + request + ": " + e.getMessage() + "; check the address", e);

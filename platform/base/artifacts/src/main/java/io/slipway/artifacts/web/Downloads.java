@@ -7,6 +7,7 @@ import io.slipway.artifacts.transfer.TransferMeter;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import io.slipway.runtime.web.Proxies;
+import io.slipway.runtime.web.ServerCheck;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,18 @@ public final class Downloads {
         this.parts = new Parts(limits);
         this.clock = clock;
         this.client = new WebClient(proxies, limits.connect(), limits.stall());
+    }
+
+    private Downloads(Downloads shared, ServerCheck servers) {
+        this.limits = shared.limits;
+        this.parts = shared.parts;
+        this.clock = shared.clock;
+        this.client = shared.client.checking(servers);
+    }
+
+    /** Returns a copy that only downloads single files from the servers that pass this check. */
+    public Downloads checking(ServerCheck servers) {
+        return new Downloads(this, servers);
     }
 
     /** Downloads files in parts from the masters. */

@@ -43,6 +43,7 @@ public final class WebClient {
     private final HttpClient client;
     private final Proxies proxies;
     private final Duration silence;
+    private final ServerCheck servers;
 
     static {
         // Otherwise the JDK drops a proxy's password for https addresses. It reads this with its first client.
@@ -68,6 +69,19 @@ public final class WebClient {
         this.client = builder.connectTimeout(connect).proxy(proxies).build();
         this.proxies = proxies;
         this.silence = silence;
+        this.servers = ServerCheck.NONE;
+    }
+
+    private WebClient(WebClient shared, ServerCheck servers) {
+        this.client = shared.client;
+        this.proxies = shared.proxies;
+        this.silence = shared.silence;
+        this.servers = servers;
+    }
+
+    /** Returns a client with the same connections that checks each server first, also after a redirect. */
+    public WebClient checking(ServerCheck check) {
+        return new WebClient(this, check);
     }
 
     /** The start of every client. Alone it suits nodes and tasks: HTTP/1.1, no redirects, no proxy variables. */
@@ -172,6 +186,7 @@ public final class WebClient {
     private HttpResponse<InputStream> follow(HttpRequest request, Runnable cancellation) throws IOException {
         URI uri = request.uri();
         for (int hop = 0; hop <= REDIRECTS_MAX; hop++) {
+            servers.check(uri);
             HttpResponse<InputStream> response =
                     new WatchedBody(silence, cancellation).exchange(client, to(uri, request, hop == 0));
             if (hop > 0 && response.statusCode() == 401 && sameServer(uri, request.uri())) {

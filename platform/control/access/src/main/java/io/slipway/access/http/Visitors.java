@@ -1,6 +1,10 @@
 package io.slipway.access.http;
 
+import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Owners;
+import io.slipway.access.permissions.Role;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.users.AuthError;
 import io.slipway.http.Headers;
@@ -11,7 +15,9 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.metrics.Metrics;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Authorizes requests to the services of apps, and removes what services must not see: the cluster's cookie and token.
@@ -32,8 +38,13 @@ public record Visitors(Callers callers, boolean on, Metrics metrics, Supplier<Op
      * The request is allowed.
      *
      * @param fields the header fields to send to the service
+     * @param guest whether only a share lets the caller in, who has no role for the service
      */
-    public record Admitted(Headers fields) implements Decision {}
+    public record Admitted(Headers fields, boolean guest) implements Decision {
+        Admitted(Headers fields) {
+            this(fields, false);
+        }
+    }
 
     /** The request is refused. */
     public record Refused(HttpResponse answer) implements Decision {}
@@ -44,6 +55,15 @@ public record Visitors(Callers callers, boolean on, Metrics metrics, Supplier<Op
      * @param ownLogin whether the service has its own login, so that the cluster allows all requests
      */
     public Decision judge(HttpRequest request, PathId app, boolean ownLogin) {
+        return judge(request, app, ownLogin, Optional.empty());
+    }
+
+    /**
+     * Checks a request for a service that may be a closed team's. A viewer of the whole cluster is no member of that.
+     *
+     * @param shares whether it is shared with a top-level name; empty unless it is closed
+     */
+    public Decision judge(HttpRequest request, PathId app, boolean ownLogin, Optional<Predicate<String>> shares) {
         if (!on) {
             return new Admitted(forService(request.headers(), true));
         }
@@ -64,9 +84,32 @@ public record Visitors(Callers callers, boolean on, Metrics metrics, Supplier<Op
         }
         Identity who = known.identity();
         boolean allowed = reads ? who.mayReadFiles(app) : who.mayChange(app);
+        if (shares.isPresent() && !(allowed && isInside(who, app))) {
+            return homes(who, reads)
+                            .map(TeamsView::topLevel)
+                            .filter(name -> !name.equals(TeamsView.topLevel(app)))
+                            .anyMatch(shares.get())
+                    ? new Admitted(forService(request.headers(), forwardAuthorization), true)
+                    : forbidden("teams are closed, and " + app + " is not shared with " + who.name());
+        }
         return allowed
                 ? new Admitted(forService(request.headers(), forwardAuthorization))
                 : forbidden(who.name() + " may not use the service of " + app + ": it is for " + Need.SERVICE.who());
+    }
+
+    private static boolean isInside(Identity who, PathId app) {
+        return who.kind() == Identity.Kind.NODE
+                || who.mayChange(app)
+                || who.grants().stream().anyMatch(grant -> !grant.path().isRoot() && app.isWithin(grant.path()));
+    }
+
+    /** The paths on whose behalf a caller may use what is shared with them. */
+    private static Stream<PathId> homes(Identity who, boolean reads) {
+        return who.taskId()
+                .map(task -> Stream.of(Owners.ofTask(task)))
+                .orElseGet(() -> who.grants().stream()
+                        .filter(grant -> reads || grant.role() != Role.VIEWER)
+                        .map(Grant::path));
     }
 
     private Refused refused(Caller.Unknown unknown, HttpRequest request) {

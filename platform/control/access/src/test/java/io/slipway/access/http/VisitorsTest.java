@@ -10,7 +10,10 @@ import io.slipway.http.Peer;
 import io.slipway.marathonapi.PathId;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may use the service of /team/web. */
 class VisitorsTest {
@@ -45,6 +48,40 @@ class VisitorsTest {
     private Visitors.Decision judge(String method, boolean ownLogin, String... fields) {
         HttpRequest request = HttpRequest.of(method, "/service/web/a", Headers.of(fields), new byte[0]);
         return door.visitors().judge(request, PathId.parse("/team/web"), ownLogin);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            viewer /team,    GET,  member
+            viewer /team,    POST, refused
+            developer /team, POST, member
+            developer /,     POST, member
+            viewer /,        GET,  refused
+            developer /bank, GET,  refused
+            developer /lab,  POST, guest
+            viewer /lab,     GET,  guest
+            viewer /lab,     POST, refused
+            task lab,        POST, guest
+            task tools,      GET,  refused
+            """)
+    void aClosedTeamsServiceIsForItsMembersAndThoseItIsSharedWith(String caller, String method, String expected) {
+        Headers fields = caller.startsWith("task")
+                ? Headers.of(
+                        "Authorization",
+                        "Bearer 0123456789abcdef",
+                        Callers.TASK,
+                        caller.substring(5) + "_a.instance-1._app.1")
+                : Headers.of("Authorization", "token=" + door.userWith("ann", caller));
+
+        Visitors.Decision decision = door.visitors()
+                .judge(
+                        HttpRequest.of(method, "/service/web/a", fields, new byte[0]),
+                        PathId.parse("/team/web"),
+                        false,
+                        Optional.of("lab"::equals));
+
+        assertThat(decision instanceof Visitors.Admitted admitted ? (admitted.guest() ? "guest" : "member") : "refused")
+                .isEqualTo(expected);
     }
 
     private static Headers admitted(Visitors.Decision decision) {

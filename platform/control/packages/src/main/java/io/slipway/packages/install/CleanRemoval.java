@@ -137,16 +137,18 @@ public final class CleanRemoval {
             return CompletableFuture.completedFuture(false);
         }
         String version = app.path("labels").path(VERSION).asText("v1");
-        return complete(server.get().resolve("/" + version + "/plans/deploy")).thenCompose(complete -> {
-            if (!complete) {
-                return CompletableFuture.completedFuture(false);
-            }
-            LOG.info("service {} has cleaned up; its app is deleted", id);
-            String wipe = app.path("env").has(WIPE) ? "&wipe=true" : "";
-            String path = "/v2/apps" + id + "?force=true" + wipe;
-            return marathon.send(new Caller(""), "DELETE", path, MissingNode.getInstance())
-                    .thenApply(deleted -> true);
-        });
+        // Resolving it would let a label that begins with a slash name another host.
+        return complete(URI.create(server.get() + "/" + version + "/plans/deploy"))
+                .thenCompose(complete -> {
+                    if (!complete) {
+                        return CompletableFuture.completedFuture(false);
+                    }
+                    LOG.info("service {} has cleaned up; its app is deleted", id);
+                    String wipe = app.path("env").has(WIPE) ? "&wipe=true" : "";
+                    String path = "/v2/apps" + id + "?force=true" + wipe;
+                    return marathon.send(new Caller(""), "DELETE", path, MissingNode.getInstance())
+                            .thenApply(deleted -> true);
+                });
     }
 
     private CompletableFuture<Boolean> complete(URI plan) {

@@ -15,7 +15,7 @@ final class Endpoint {
         int index = labels.path("DCOS_SERVICE_PORT_INDEX").asInt(0);
         for (JsonNode task : appWithTasks.path("tasks")) {
             JsonNode port = task.path("ports").path(index);
-            if (task.path("state").asText().equals("TASK_RUNNING") && port.isInt()) {
+            if (task.path("state").asText().equals("TASK_RUNNING") && port.isInt() && scheme.matches("(?i)https?")) {
                 return Optional.of(URI.create(scheme + "://" + task.path("host").asText() + ":" + port.asInt()));
             }
         }
