@@ -1,5 +1,6 @@
 package io.slipway.agent.task;
 
+import io.slipway.agent.check.TeamReach;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.ImageSource;
@@ -8,12 +9,15 @@ import io.slipway.agent.fetch.JavaFetcher;
 import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.artifacts.image.ImageArchive;
+import io.slipway.artifacts.image.ImageName;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.web.ServerCheck;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +55,14 @@ final class TaskFetch {
     /** The files come first: they may have the login for the image's registry. */
     void start(TaskContainer container, Listener listener) {
         FetchLog log = new FetchLog(record.sandbox(), services.loop().clock());
+        TeamReach reach = services.reachOf(record);
         TaskFetcher.Order order = new TaskFetcher.Order(
                 record.task().command().uris(),
                 record.sandbox(),
-                lockFilesUrl(record),
+                reach.isLimited() ? shared(record, services).locks() : lockFilesUrl(record),
                 record.token(),
                 container::asUser,
-                ServerCheck.NONE);
+                reach);
         Consumer<String> progress = message -> {
             log.progress(message);
             threads.onLoop(() -> listener.progress(message));
@@ -76,10 +81,13 @@ final class TaskFetch {
             } else if (cancelled || ContainerKind.of(record.task()) == ContainerKind.PROCESS) {
                 listener.fetched();
             } else {
-                provideImage(
-                        container.provideImage(bundled(record.task().labels(), record, services), progress),
-                        log,
-                        listener);
+                ifRegistryIsOpen(
+                        reach,
+                        listener,
+                        () -> provideImage(
+                                container.provideImage(bundled(record.task().labels(), record, services), progress),
+                                log,
+                                listener));
             }
         };
         if (order.uris().isEmpty()) {
@@ -87,6 +95,31 @@ final class TaskFetch {
         } else {
             await(services.fetcher().start(order, progress), "all files", log, listener, runtime);
         }
+    }
+
+    /** The engine pulls as a node. A registry that is only down is no obstacle: the engine may have the image. */
+    private void ifRegistryIsOpen(TeamReach reach, Listener listener, Runnable pull) {
+        if (!reach.isLimited()) {
+            pull.run();
+            return;
+        }
+        Optional.ofNullable(record.task().container())
+                .map(ContainerInfo::image)
+                .flatMap(ImageName::find)
+                .filter(image -> !image.registry().equals(ImageName.DOCKER_HUB))
+                .map(image -> CompletableFuture.completedFuture("https://" + image.registry())
+                        .thenApply(URI::create)
+                        .thenCompose(reach::checkAsync))
+                .orElse(CompletableFuture.completedFuture(null))
+                .whenComplete((open, failure) -> threads.onLoop(() -> {
+                    if (Failures.cause(failure) instanceof ServerCheck.Refusal refusal) {
+                        listener.failed("cannot pull the image: " + refusal.getMessage());
+                    } else if (cancelled) {
+                        listener.failed("the pull was cancelled");
+                    } else {
+                        pull.run();
+                    }
+                }));
     }
 
     private void await(TaskFetcher.Fetching fetching, String what, FetchLog log, Listener listener, Runnable next) {

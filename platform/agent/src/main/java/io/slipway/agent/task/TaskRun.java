@@ -4,6 +4,7 @@ import io.slipway.agent.check.HealthChecker;
 import io.slipway.agent.check.Prober;
 import io.slipway.agent.check.StatusChecks;
 import io.slipway.agent.check.TaskHealth;
+import io.slipway.agent.check.TeamReach;
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
@@ -28,6 +29,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import java.time.Duration;
 import java.util.List;
@@ -452,7 +454,9 @@ public final class TaskRun {
     }
 
     private Prober prober(Container running) {
-        return services.prober().of(services.host(), running).pausedBy(running.freezer());
+        TeamReach reach = services.reachOf(record)
+                .owning(running, services.host(), record.task().resources().ranges(Resources.PORTS)::contains);
+        return services.prober().within(reach).of(services.host(), running).pausedBy(running.freezer());
     }
 
     private void checked(CheckResults results, String words) {

@@ -1,7 +1,9 @@
 package io.slipway.agent.task;
 
 import io.slipway.agent.check.NetworkProber;
+import io.slipway.agent.check.TeamReach;
 import io.slipway.agent.checkpoint.Checkpoints;
+import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
@@ -48,6 +50,13 @@ public record TaskServices(
     /** Returns what gives tasks their addresses and closes their ports. */
     public TaskNetworks networks() {
         return containerizers.cluster();
+    }
+
+    /** Returns what the agent may connect to on behalf of a task. */
+    TeamReach reachOf(TaskRecord record) {
+        return record.confinement() == null
+                ? TeamReach.ALL
+                : TeamReach.of(record.confinement().uid(), networks()::guards);
     }
 
     /** The folders that the tasks of a group share. */

@@ -38,6 +38,9 @@ public record TaskStatus(
         @Nullable ContainerId containerId,
         CheckResults checks,
         Attached attached) {
+    /** The label of an update with the task's address on the container network. */
+    public static final String ADDRESS_LABEL = "SLIPWAY_ADDRESS";
+
     /** The label of an update that says that the agent has restarted the task; its value is how often so far. */
     public static final String RESTARTS_LABEL = "SLIPWAY_RESTARTS";
 
@@ -151,7 +154,7 @@ public record TaskStatus(
 
     /** Its address on the container network; empty without one, and for an executor, which could name any. */
     public String containerAddress() {
-        return attached.executor() == null ? attached.labels().getOrDefault("SLIPWAY_ADDRESS", "") : "";
+        return attached.executor() == null ? attached.labels().getOrDefault(ADDRESS_LABEL, "") : "";
     }
 
     /** A copy with another state. */

@@ -101,6 +101,7 @@ public final class AgentNode implements Node {
                                 ports.vipSources(),
                                 process.ids(),
                                 process.clock()));
+        containers.guardAlso(network.vips()::table);
         HttpHandler api = new AgentNetworkApi(
                 containers,
                 Set.of(NodeVips.Mode.AUTO, NodeVips.Mode.NFTABLES)

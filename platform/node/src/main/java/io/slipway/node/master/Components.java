@@ -323,7 +323,8 @@ public final class Components {
         TeamPages pages = teamPages(base, shared);
         ServiceProxy proxy = new ServiceProxy(
                 shared.scheduler().endpoints(),
-                new ServiceAuthorization(shared.auth().visitors(), pages, shared.secrets()::find),
+                new ServiceAuthorization(
+                        shared.auth().visitors(), pages, shared.secrets()::find, new ServiceShares(shared)::of),
                 base.process().clock(),
                 base.config().tls().isPresent());
         if (shared.auth().isOn()) {

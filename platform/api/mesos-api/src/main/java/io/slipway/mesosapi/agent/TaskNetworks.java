@@ -2,6 +2,7 @@ package io.slipway.mesosapi.agent;
 
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskStatus;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ public interface TaskNetworks {
     /** Leaves all tasks as they are. */
     TaskNetworks NONE = new TaskNetworks() {};
     /** The label of a status update with the task's address on the container network. Only the agent sets it. */
-    String ADDRESS_LABEL = "SLIPWAY_ADDRESS";
+    String ADDRESS_LABEL = TaskStatus.ADDRESS_LABEL;
     /** The name of the engine's network. */
     String NETWORK = "slipway";
     /** The name of that network's bridge. */

@@ -79,7 +79,9 @@ record ClusterFacts(
                 group,
                 local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
-                false /*ALLPORTS*/,
+                ifOffered(client.network()::status, Json.object())
+                        .get("allPorts")
+                        .flag(false),
                 present,
                 ifOffered(client.jobs()::list, List.<Job>of()).stream()
                         .map(Job::id)

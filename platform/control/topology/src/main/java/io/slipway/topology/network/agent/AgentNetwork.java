@@ -24,6 +24,7 @@ import io.slipway.topology.network.plan.Peer;
 import io.slipway.topology.network.plan.TeamMode;
 import io.slipway.topology.network.plan.Tenant;
 import io.slipway.vips.nft.Programs;
+import io.slipway.vips.table.VipTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,6 +47,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +82,7 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
     private final ScheduledExecutorService worker = new ScheduledThreadPoolExecutor(
             1, Daemons.named("container-network"), new ThreadPoolExecutor.DiscardPolicy());
 
+    private volatile Supplier<Optional<VipTable>> vips = Optional::empty;
     private volatile NetworkPlan.Page wanted;
     private volatile boolean recovered;
     private volatile String applied = "";
@@ -188,6 +191,11 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                         address, self.subnet().toString(), plan.settings().innerMtu()));
     }
 
+    /** Makes {@link #guards} cover the virtual IPs whose addresses apps have chosen. */
+    public void guardAlso(Supplier<Optional<VipTable>> table) {
+        vips = table;
+    }
+
     @Override
     public boolean guards(InetSocketAddress place) {
         NetworkPlan plan = plan();
@@ -200,6 +208,9 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                 || plan.peers().stream().anyMatch(peer -> peer.address().equals(ip));
         return (node && !plan.controlPorts().contains(place.getPort()))
                 || ip.matches("11\\..*|127\\.[1-9].*")
+                || vips.get().stream()
+                        .flatMap(table -> table.vips().values().stream())
+                        .anyMatch(vip -> vip.address().equals(ip))
                 || plan.settings().range().contains(ip)
                 || residents.all().stream().anyMatch(task -> task.address().equals(ip));
     }

@@ -13,6 +13,7 @@ import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.Party;
 import io.slipway.topology.network.plan.Peer;
+import io.slipway.topology.network.plan.Share;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class ClusterNetwork {
     /** Returns the settings as this master knows them. */
     public NetworkSettings settings() {
         return core.state().settings();
+    }
+
+    /** Returns the shares as this master knows them. */
+    public Collection<Share> shares() {
+        return core.state().shares().values();
     }
 
     /** Returns the agents on the network, as this master knows them. */
