@@ -1,5 +1,6 @@
 package io.slipway.agent.exec;
 
+import io.slipway.agent.container.Container;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,12 +9,16 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +29,10 @@ import java.util.stream.Stream;
 public final class Listeners {
     private static final String LISTEN = "0A";
     private static final int INODE = 9;
+
+    /** For a container whose processes the agent does not see, as in a virtual machine. It only needs a shell. */
+    private static final String LISTENS = "for f in /proc/net/tcp*; do while read -r _ at _ state _; do"
+            + " case $state$at in 0A*[!0]*:*) ;; 0A*) exit 0;; esac; done < $f; done; exit 1";
 
     private Listeners() {}
 
@@ -51,8 +60,20 @@ public final class Listeners {
         return Optional.of(own);
     }
 
-    /** Whether a socket listens beyond loopback in the network of these processes, which is a container's own. */
-    public static boolean anyInNetworkOf(List<Long> processes) {
+    /** Whether a socket listens beyond loopback in a container's own network. */
+    public static CompletableFuture<Boolean> anyIn(Container container, Duration timeout, Executor blocking) {
+        return CompletableFuture.supplyAsync(container::processIds, blocking)
+                .thenComposeAsync(
+                        processes -> processes.isEmpty()
+                                ? container
+                                        .execute(LISTENS, timeout)
+                                        .handle((outcome, failure) ->
+                                                outcome != null && Objects.equals(outcome.code(), 0))
+                                : CompletableFuture.completedFuture(anyInNetworkOf(processes)),
+                        blocking);
+    }
+
+    private static boolean anyInNetworkOf(List<Long> processes) {
         return processes.stream()
                 .limit(1)
                 .flatMap(process -> Stream.of("tcp", "tcp6").map(name -> Path.of("/proc/" + process + "/net", name)))

@@ -104,8 +104,7 @@ public final class TaskRegistry {
                 .findFirst()
                 .flatMap(TaskRun::container)
                 .map(running -> port == 0
-                        ? CompletableFuture.supplyAsync(
-                                () -> Listeners.anyInNetworkOf(running.processIds()), services.blocking())
+                        ? Listeners.anyIn(running, timeout, services.blocking())
                         : services.prober().accepts(services.host(), running, port, timeout))
                 .orElse(CompletableFuture.completedFuture(false));
     }

@@ -180,6 +180,19 @@ class ServiceProxyTest {
     }
 
     @Test
+    void doesNotVouchForAGuest() {
+        decision = new ServiceAccess.Decision.Allowed(Headers.NONE, Headers.NONE, true);
+        feed.put(
+                app(ServiceLabels.PROOF, "own")
+                        .with()
+                        .secrets(Map.of("own", "team/key"))
+                        .build(),
+                ready("h"));
+
+        assertThat(relay("/service/web/").request().all(DoorProof.FIELD)).isEmpty();
+    }
+
+    @Test
     void vouchesOnlyForUsersThatItHasChecked() {
         HttpHandler service = DoorProof.required(
                 "value of team/key",
