@@ -103,6 +103,12 @@ public record Tenant(String path, int uid, boolean image, String network, List<P
         boolean routed = task.labels().keySet().stream().anyMatch(label -> label.matches("HAPROXY_([0-9]+_)?GROUP"));
         List<Integer> order =
                 announced.stream().map(DiscoveryInfo.Port::number).distinct().toList();
+        // A port with two protocols has two entries, and only its name shows that they are one.
+        long definedAtMost = announced.stream()
+                .map(port -> port.number() + " " + (port.name().isEmpty() ? "/" + port.protocol() : port.name()))
+                .distinct()
+                .count();
+        boolean repeats = order.size() < definedAtMost;
         Set<Port> ports = new LinkedHashSet<>();
         for (DiscoveryInfo.Port port : announced) {
             int host = owned.contains(port.number()) ? port.number() : 0;
@@ -110,7 +116,7 @@ public record Tenant(String path, int uid, boolean image, String network, List<P
                     host,
                     inside(task, port.number()),
                     names(port),
-                    routed && isRouted(task, order.indexOf(port.number()), order.size() < announced.size()),
+                    routed && isRouted(task, order.indexOf(port.number()), repeats),
                     scraped.contains(host),
                     "true".equals(port.labels().get(PUBLIC_LABEL)) || (host > 0 && !closed.contains(host))));
         }
@@ -123,9 +129,9 @@ public record Tenant(String path, int uid, boolean image, String network, List<P
                 .toList();
     }
 
-    /** The index in the definition is not known for a pod, or if a number is there twice. Then all ports count. */
+    /** The index is not known in a pod of several containers, or if a number is there twice. Then all ports count. */
     private static boolean isRouted(TaskInfo task, int index, boolean repeats) {
-        return task.group() != null
+        return (task.group() != null && task.group().tasks().size() > 1)
                 || repeats
                 || task.labels().containsKey("HAPROXY_GROUP")
                 || task.labels().containsKey("HAPROXY_" + index + "_GROUP");
