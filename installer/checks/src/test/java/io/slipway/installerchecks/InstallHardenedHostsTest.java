@@ -54,6 +54,9 @@ class InstallHardenedHostsTest {
         Workstation admin = installWithoutConntrack();
         startApp(admin);
         conntrackIsAProblemUntilItIsInstalled(admin.door());
+        shell("sed -i 's/^network: false/network: true/' cluster.yaml").orFail();
+        install("deploy").orFail();
+        assertThat(second.root("nmcli -g GENERAL.STATE device show slipvx")).contains("unmanaged");
         patchThatBreaksNamesStopsAtItsFirstHost(admin);
         patchMovesJavaAndReboots();
         nodeLeavesOnlyWithoutItsVolume(admin);
@@ -74,7 +77,7 @@ class InstallHardenedHostsTest {
     private Workstation installWithoutConntrack() {
         Installer files = Installer.in(folder);
         files.hosts(site.key(), List.of(first), hosts, List.of());
-        files.add("dns: true", "agent-settings: {java-source: none}");
+        files.add("dns: true", "network: false", "agent-settings: {java-source: none}");
         shell("mkdir release && tar -xzf '" + Release.toInstall().archive()
                         + "' -C release --strip-components=1 --no-same-permissions")
                 .orFail();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A new host, with SSH access, root commands, and simulated failures. */
-final class TestHost {
+class TestHost {
     private static final Duration BOOT = Duration.ofSeconds(120);
 
     private final DockerEngine engine;
@@ -45,9 +45,11 @@ final class TestHost {
         for (String folder : List.of("/run", "/run/lock", "/tmp:exec")) {
             arguments.addAll(List.of("--tmpfs", folder));
         }
-        arguments.addAll(List.of("--cgroupns", "private", image));
+        arguments.addAll(List.of("--volume", "/mnt/disk", "--cgroupns", "private", image));
         engine.docker(arguments.toArray(String[]::new));
         admit(key);
+        // Docker would wait for two minutes, because systemd manages no interface here.
+        root("ln -s /dev/null /etc/systemd/system/systemd-networkd-wait-online.service");
     }
 
     /** Only this public key is accepted. */
@@ -92,6 +94,11 @@ final class TestHost {
         return engine.docker("exec", name, "sh", "-c", command);
     }
 
+    /** As {@link #root}, for a script of any length. */
+    String script(String text) {
+        return Commands.run(engine.command("exec", "-i", name, "sh"), text);
+    }
+
     /** Copies a file or folder of this machine to the host. */
     void copy(Path from, String to) {
         engine.docker("cp", from.toString(), name + ":" + to);
@@ -109,7 +116,8 @@ final class TestHost {
                 + " -o -printf '%y %m %U:%G %p\\n"
                 + "' | sort; ls /tmp | grep -vE '^(systemd-private-|namespace-dev-|hsperfdata_root)';"
                 + " cat /etc/passwd /etc/group;"
-                + " systemctl list-unit-files --no-legend --no-pager; nft list ruleset; ps -A -o user=,args= | grep -iE"
+                + " systemctl list-unit-files --no-legend --no-pager; nft list ruleset; ip -br link | cut -d @ -f 1; ip rule; ip -4 route show table all;"
+                + " ps -A -o user=,args= | grep -iE"
                 + " 'slipway|java' | grep -v grep; sysctl vm.swappiness vm.max_map_count fs.inotify.max_user_watches"
                 + " 2>/dev/null; true");
     }

@@ -2,11 +2,13 @@ package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.json.Json;
+import io.slipway.installer.inventory.Cidr;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.plan.Firewall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,8 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {"Prints a script that sets up ufw or firewalld on a host.", "Connects to no host."},
         footer = {"%nExamples:", "  slipway install firewall 10.0.0.11 --network 10.0.0.0/24"})
 final class FirewallCommand extends PhaseCommand {
-    private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-    private static final Pattern NETWORK = Pattern.compile(BYTE + "(\\." + BYTE + "){3}(/(3[0-2]|[12]?[0-9]))?");
+    private static final Pattern PORTS = Pattern.compile("([1-9][0-9]{0,4})(?:-([1-9][0-9]{0,4}))?(?:/tcp|/udp)?");
+    private static final int PORT_MAX = 65_535;
 
     @Parameters(paramLabel = "HOST", description = "A host in cluster.yaml.")
     private String address = "";
@@ -31,15 +33,37 @@ final class FirewallCommand extends PhaseCommand {
             description = "Network or address of the cluster's hosts. Can be repeated.")
     private List<String> networks = new ArrayList<>();
 
+    @Option(
+            names = "--open",
+            paramLabel = "PORT",
+            description = "Host port to open to everybody, such as 8443, 3478/udp or 9000-9010. Can be repeated.")
+    private List<String> published = new ArrayList<>();
+
     FirewallCommand(InstallerContext context) {
         super(context);
+    }
+
+    private static boolean isPorts(String text) {
+        Matcher found = PORTS.matcher(text);
+        if (!found.matches()) {
+            return false;
+        }
+        int first = Integer.parseInt(found.group(1));
+        int last = found.group(2) == null ? first : Integer.parseInt(found.group(2));
+        return last <= PORT_MAX && (found.group(2) == null || first < last);
     }
 
     @Override
     void run() {
         for (String network : networks) {
-            if (!NETWORK.matcher(network).matches()) {
+            if (Cidr.parse(network).isEmpty()) {
                 throw CommandException.usage("--network " + network + ": expected an IPv4 network such as 10.0.0.0/24");
+            }
+        }
+        for (String ports : published) {
+            if (!isPorts(ports)) {
+                throw CommandException.usage(
+                        "--open " + ports + ": expected ports such as 8443, 3478/udp or 9000-9010");
             }
         }
         Inventory inventory = clusterFile().inventory(terminal(), context().home());
@@ -48,7 +72,7 @@ final class FirewallCommand extends PhaseCommand {
                 .findFirst()
                 .orElseThrow(
                         () -> CommandException.usage(address + " is not a host in " + path() + "; add it there first"));
-        String script = new Firewall(inventory, host).script(networks);
+        String script = new Firewall(inventory, host, published).script(networks);
         if (json()) {
             terminal().json(Json.object().with("script", script));
         } else {

@@ -143,7 +143,7 @@ abstract class HostsCommand extends PhaseCommand {
     final void preflight(Session session, Predicate<String> needed) {
         context().listener().phase("preflight");
         Inventory inventory = session.inventory();
-        Preflight.Report report = new Preflight(
+        Preflight.Report hosts = new Preflight(
                         session.fleet(),
                         inventory,
                         context().clock(),
@@ -151,6 +151,10 @@ abstract class HostsCommand extends PhaseCommand {
                 .check(
                         session.state().clusterId().orElse(""),
                         session.releases().expected().id().java());
+        // After a restore the network is that of the backup.
+        Preflight.Report report = access() == Access.RECOVERS
+                ? hosts
+                : hosts.with(session.network().check(session.situation(), hosts::facts));
         show("preflight", report.findings(), inventory);
         if (report.findings().stream().anyMatch(one -> one.severity() == Severity.ERROR && needed.test(one.host()))) {
             throw new CommandException("preflight found " + Format.count(report.count(Severity.ERROR), "error")
@@ -160,12 +164,23 @@ abstract class HostsCommand extends PhaseCommand {
 
     /** Deploys to all hosts. @throws CommandException if a host fails */
     final void deploy(Session session, ReleaseArchive release) {
+        checkNetwork(session);
         session.grow(release);
-        deploy(
-                session,
-                release,
-                session.rollout(release),
-                () -> session.releases().deploying(release));
+        Rollout rollout = session.rollout(release);
+        deploy(session, release, rollout, () -> {
+            session.network().prepare(rollout.failures().keySet());
+            session.releases().deploying(release);
+        });
+    }
+
+    /** Checks the hosts for the container network, also without a preflight. */
+    final void checkNetwork(Session session) {
+        List<Finding> findings = session.network().check(session.situation());
+        if (Findings.count(findings, Severity.ERROR) > 0) {
+            show("preflight", findings, session.inventory());
+            throw new CommandException("the container network cannot work; nothing was changed."
+                    + " Fix the errors in the table, then run the command again.");
+        }
     }
 
     /** @param accepted saves the release; called after all checks, so that a refused command changes nothing */
@@ -184,14 +199,17 @@ abstract class HostsCommand extends PhaseCommand {
                     .make(session.cluster().answering(session.inventory().masters()), password, Ids.secure());
         }
         session.provideResticIfUsed();
+        session.network().prepareIfUsed(summary.failures().keySet());
         Duration time = Duration.ofNanos(context().clock().nanoTime() - before);
         context().listener().result("deploy", Summaries.json(session, release, summary, time));
         Summaries.print(terminal(), json(), session, release, summary, time);
         if (summary.failures().isEmpty()) {
             session.completeDeployment();
+            session.network().apply();
             session.updateBackups();
         } else {
             session.releases().mastersUpgraded();
+            session.network().apply();
             throw new CommandException(Format.count(summary.failures().size(), "host")
                     + " failed. Fix the cause, then run the command again. The logs are in "
                     + session.state().path().resolve("logs"));
@@ -220,6 +238,7 @@ abstract class HostsCommand extends PhaseCommand {
         rollout.failures()
                 .forEach((spec, why) -> findings.add(
                         new Finding(spec.address(), "host", Severity.ERROR, why, "reached", "see preflight")));
+        findings.addAll(session.network().postflight());
         show("postflight", findings, inventory);
         long errors = Findings.count(findings, Severity.ERROR);
         if (errors > 0) {

@@ -40,6 +40,8 @@ final class PlanCommand extends HostsCommand {
         context().listener().phase("plan");
         try (Session session = session()) {
             ReleaseArchive release = session.releases().expected();
+            checkNetwork(session);
+            session.network().changes().forEach(line -> session.note("deploy applies " + line));
             List<HostSpec> added = session.addedMasters();
             added.forEach(host -> session.note("masters: " + host + " joins, and copies the state from the others"));
             Rollout rollout = added.isEmpty() ? session.rollout(release) : session.replacing(release);

@@ -14,6 +14,8 @@ import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
+import io.slipway.installer.network.MastersNetwork;
+import io.slipway.installer.network.NetworkSetup;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.preflight.Facts;
@@ -60,6 +62,7 @@ final class Session implements AutoCloseable {
     private final Fleet fleet;
     private final TunnelledCluster cluster;
     private final SharedState shared;
+    private final NetworkSetup network;
     private @Nullable Boolean secured;
     private @Nullable Credentials credentials;
 
@@ -72,6 +75,13 @@ final class Session implements AutoCloseable {
         this.shared =
                 new SharedState(fleet, sharingHosts(inventory, state), state, context.user(), context.terminal()::note);
         this.cluster = new TunnelledCluster(fleet, inventory.ports().frontDoor(), this::credentials, context.clock());
+        this.network = new NetworkSetup(new NetworkSetup.Setting(
+                fleet,
+                inventory,
+                state,
+                new MastersNetwork(cluster, inventory.masters()),
+                context.clock(),
+                context.terminal()::note));
     }
 
     /** While all masters are being replaced, only the earlier ones have the lock and the generation. */
@@ -86,7 +96,19 @@ final class Session implements AutoCloseable {
     }
 
     Inventory inventory() {
-        return inventory;
+        return network.inventory();
+    }
+
+    NetworkSetup network() {
+        return network;
+    }
+
+    /** What decides about the container network, beside the hosts. */
+    NetworkSetup.Situation situation() {
+        return new NetworkSetup.Situation(
+                masters(state).isEmpty(),
+                secured(),
+                () -> Compatibility.of(releases().expected()).hasNetwork());
     }
 
     /** Finds hosts of {@code cluster.yaml} by name. */
@@ -233,7 +255,7 @@ final class Session implements AutoCloseable {
 
     /** What changes of the running cluster work with. */
     MasterReplacement.Setting running() {
-        return new MasterReplacement.Setting(fleet, inventory, state, cluster, context.clock(), this::note);
+        return new MasterReplacement.Setting(fleet, inventory(), state, cluster, context.clock(), this::note);
     }
 
     /** A rollout that builds the masters in {@code cluster.yaml} from a backup. */
@@ -251,7 +273,7 @@ final class Session implements AutoCloseable {
         boolean tls = secured();
         return new Rollout(new Rollout.Setting(
                 fleet,
-                inventory,
+                inventory(),
                 state,
                 release,
                 this::secrets,

@@ -51,7 +51,7 @@ final class Addresses {
         return IPV6.matcher(text).matches();
     }
 
-    private static boolean isIpv4(String text) {
+    static boolean isIpv4(String text) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 4) {
             return false;

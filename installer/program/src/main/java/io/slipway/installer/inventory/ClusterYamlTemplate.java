@@ -50,6 +50,9 @@ public final class ClusterYamlTemplate {
                 answers.sshKey().isEmpty() ? "# ssh-key: ~/.ssh/id_ed25519\n" : "ssh-key: " + answers.sshKey() + "\n");
         text.append("# ssh-port: 22\n");
         text.append("# ssh-jump-host: admin@bastion.example\n\n");
+        text.append("# A new cluster gets a container network and closed teams (docs/cluster/network-setup.md):\n");
+        text.append("# network-range: 10.200.0.0/14\n");
+        text.append("# network-wireguard: true\n\n");
         text.append("# Proxy through which agents fetch artefacts:\n");
         text.append("# http-proxy: http://proxy.example:3128\n");
         text.append("# https-proxy: http://proxy.example:3128\n");

@@ -62,7 +62,7 @@ final class DcosKeys {
                     "give each host its `zone`; instances spread over zones",
                     List.of("fault_domain_detect_filename", "fault_domain_enabled")),
             new Idle(
-                    "there is no overlay network, and virtual IPs need no settings",
+                    "see the keys that begin with `network`; virtual IPs need no settings",
                     List.of(
                             "enable_lb",
                             "dcos_overlay_*",

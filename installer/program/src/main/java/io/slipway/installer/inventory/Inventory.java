@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param adminUser the first user of the cluster
  * @param certificate of the front door, with its key
  * @param resolvers name servers that preflight checks
- * @param dns whether hosts and containers use the DNS servers of the cluster
+ * @param names who uses the DNS servers of the cluster; empty if not set
+ * @param network the settings of the container network that the file has
  * @param docker the engine to install on the agents; empty for none
  */
 public record Inventory(
@@ -44,7 +45,8 @@ public record Inventory(
         Optional<Certificate> certificate,
         List<String> resolvers,
         Optional<Docker> docker,
-        boolean dns) {
+        Optional<Names> names,
+        NetworkSettings network) {
     /** The installer's service account in clusters with a login. */
     public static final String OWN_ACCOUNT = "slipway-installer";
 
@@ -72,6 +74,16 @@ public record Inventory(
         }
     }
 
+    /** Who resolves the cluster's names. */
+    public enum Names {
+        /** All keep their own name servers. */
+        NOBODY,
+        /** The hosts keep their own name servers. */
+        CONTAINERS,
+        /** The hosts and their containers. */
+        HOSTS
+    }
+
     /** The masters. */
     public List<HostSpec> masters() {
         return hosts.stream().filter(HostSpec::isMaster).toList();
@@ -84,13 +96,32 @@ public record Inventory(
 
     /** The same with the script from {@link #ipDetectFile}. */
     public Inventory withIpDetect(String program) {
+        return with(Optional.of(program), names);
+    }
+
+    /** The same with the cluster's names in containers, unless the file says who has them. */
+    public Inventory withContainerNames() {
+        return with(ipDetect, Optional.of(names.orElse(Names.CONTAINERS)));
+    }
+
+    /** Whether the hosts and their containers use the DNS servers of the cluster. */
+    public boolean dns() {
+        return names.equals(Optional.of(Names.HOSTS));
+    }
+
+    /** Whether at least the containers use them. */
+    public boolean containerDns() {
+        return names.orElse(Names.NOBODY) != Names.NOBODY;
+    }
+
+    private Inventory with(Optional<String> script, Optional<Names> users) {
         return new Inventory(
                 clusterName,
                 hosts,
                 ssh,
                 ports,
                 proxy,
-                Optional.of(program),
+                script,
                 ipDetectFile,
                 archive,
                 javaHome,
@@ -101,7 +132,8 @@ public record Inventory(
                 certificate,
                 resolvers,
                 docker,
-                dns);
+                users,
+                network);
     }
 
     /**

@@ -138,7 +138,44 @@ public final class InventoryReader {
                 certificate(),
                 texts(Key.RESOLVERS, "an IP address", Addresses::isIp),
                 docker(),
-                flag(Key.DNS).orElse(false));
+                flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
+                network());
+    }
+
+    /** Reads the {@link NetworkSettings#lines} that the installer has saved. */
+    public static NetworkSettings readNetwork(String text) {
+        InventoryReader reader = new InventoryReader();
+        Yaml.parse(text, reader.problems).fields().forEach(reader::take);
+        return reader.network();
+    }
+
+    private NetworkSettings network() {
+        Optional<Boolean> on = flag(Key.NETWORK);
+        boolean off = on.equals(Optional.of(false));
+        return new NetworkSettings(
+                on,
+                text(
+                        Key.NETWORK_RANGE,
+                        "a private network from /10 to /23, such as 10.200.0.0/14",
+                        InventoryReader::isRange),
+                value(
+                        Key.NETWORK_MTU,
+                        named -> values.whole(named.name(), named.value(), NetworkSettings.LEAST_MTU, 9000, 1500)),
+                flag(Key.NETWORK_WIREGUARD),
+                text(
+                                Key.NETWORK_TEAMS,
+                                off ? "open with 'network: false'" : Key.NETWORK_TEAMS.expected(),
+                                text -> text.matches(off ? "open" : "open|report|closed"))
+                        .map(NetworkSettings.Teams::of));
+    }
+
+    private static boolean isRange(String text) {
+        return Cidr.parse(text)
+                .filter(range -> range.isAligned() && range.prefix() >= 10 && range.prefix() <= 23)
+                .filter(range -> Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
+                        .flatMap(block -> Cidr.parse(block).stream())
+                        .anyMatch(block -> block.overlaps(range) && block.prefix() <= range.prefix()))
+                .isPresent();
     }
 
     private Optional<Inventory.Docker> docker() {

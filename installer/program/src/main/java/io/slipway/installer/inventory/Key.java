@@ -133,9 +133,35 @@ public enum Key {
             "dns",
             "",
             "true or false",
-            "`false`",
+            "only containers, if the installer has switched `network` on",
             "Whether the hosts and their containers resolve the cluster's names."
                     + " `false` and `uninstall` restore their own resolver."),
+    NETWORK(
+            "network",
+            "",
+            "true or false",
+            "on in a new cluster whose hosts allow it; otherwise unchanged",
+            "Whether each container gets an address that works on all agents."),
+    NETWORK_RANGE(
+            "network-range",
+            "",
+            "a private network from /10 to /23",
+            "`10.200.0.0/14`, or another that no host uses",
+            "The addresses of containers. Each agent takes a /24."),
+    NETWORK_MTU(
+            "network-mtu", "", "1280 to 9000", "measured, at most 1500", "The MTU of the network between the agents."),
+    NETWORK_WIREGUARD(
+            "network-wireguard",
+            "",
+            "true or false",
+            "`false`",
+            "Whether WireGuard encrypts the tunnel between the agents."),
+    NETWORK_TEAMS(
+            "network-teams",
+            "",
+            "open, report or closed",
+            "`closed` in a new cluster with network and login; otherwise unchanged",
+            "Whether connections to the tasks of another team are allowed, reported or refused."),
     RESOLVERS(
             "resolvers",
             "resolvers",

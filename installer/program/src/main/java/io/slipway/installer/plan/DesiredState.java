@@ -21,12 +21,21 @@ public final class DesiredState {
     private final ReleaseId release;
     private final Secrets secrets;
     private final Set<String> joined;
+    private final Map<String, String> numbers;
 
     /**
      * @param nodes all hosts of the cluster, including those that are not changed now
      * @param joined masters that joined the cluster later, as named in {@code cluster.yaml}
+     * @param numbers the IPv4 addresses of hosts that have names
      */
-    public DesiredState(Inventory inventory, List<Node> nodes, ReleaseId release, Secrets secrets, Set<String> joined) {
+    public DesiredState(
+            Inventory inventory,
+            List<Node> nodes,
+            ReleaseId release,
+            Secrets secrets,
+            Set<String> joined,
+            Map<String, String> numbers) {
+        this.numbers = Map.copyOf(numbers);
         this.joined = Set.copyOf(joined);
         this.inventory = inventory;
         this.nodes = List.copyOf(nodes);
@@ -56,7 +65,7 @@ public final class DesiredState {
             inventory.docker().map(this::engine).ifPresent(items::add);
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
-        items.add(new Item.Resolver(nameServers(node)));
+        items.add(new Item.Resolver(inventory.dns() ? nameServers(node) : List.of()));
         items.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));
         items.addAll(services);
         return List.copyOf(items);
@@ -64,17 +73,18 @@ public final class DesiredState {
 
     /** Its own, and a master's for the time of a restart. A resolver has room for three, and keeps an earlier one. */
     private List<String> nameServers(Node node) {
-        if (!inventory.dns()) {
-            return List.of();
-        }
+
         List<String> others = masters().stream()
                 .map(Node::address)
                 .filter(address -> !address.equals(node.address()))
                 .toList();
-        return others.isEmpty()
+        List<String> servers = others.isEmpty()
                 ? List.of(node.address())
                 : List.of(
                         node.address(), others.get(Math.floorMod(node.address().hashCode(), others.size())));
+        return servers.stream()
+                .map(server -> numbers.getOrDefault(server, server))
+                .toList();
     }
 
     private Item engine(Inventory.Docker docker) {
@@ -103,7 +113,7 @@ public final class DesiredState {
                         ? Units.master(
                                 node,
                                 inventory.ports(),
-                                inventory.dns(),
+                                inventory.containerDns(),
                                 inventory.proxy().isSet())
                         : Units.agent(node, inventory.proxy().isSet()),
                 false,
@@ -184,7 +194,7 @@ public final class DesiredState {
         if (tls()) {
             settings.put("task-port", String.valueOf(inventory.ports().task()));
         }
-        if (inventory.dns() && !node.address().equals(LOOPBACK)) {
+        if (inventory.containerDns() && !node.address().equals(LOOPBACK)) {
             settings.put("container-dns", String.join(",", nameServers(node)));
         }
         if (node.spec().is(Role.PUBLIC_AGENT)) {
@@ -221,10 +231,10 @@ public final class DesiredState {
         if (!tls()) {
             settings.put("join-token", secrets.joinToken());
         }
-        if (inventory.dns()) {
+        if (inventory.containerDns()) {
             settings.put("dns", "true");
         }
-        if (inventory.dns() && !inventory.resolvers().isEmpty()) {
+        if (inventory.containerDns() && !inventory.resolvers().isEmpty()) {
             settings.put("dns-upstream", String.join(",", inventory.resolvers()));
         }
         return settings;

@@ -2,6 +2,7 @@ package io.slipway.installer.plan;
 
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
+import io.slipway.installer.inventory.NetworkSettings;
 import io.slipway.installer.inventory.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the firewall of a host has to allow and to refuse, and the commands for that. Pure. */
-public record Firewall(Inventory inventory, HostSpec host) {
+/**
+ * What the firewall of a host has to allow and to refuse, and the commands for that. Pure.
+ *
+ * @param published further ports for everybody, such as {@code 3478/udp} or {@code 8000-8010}
+ */
+public record Firewall(Inventory inventory, HostSpec host, List<String> published) {
     private static final Pattern PORT_RESOURCE = Pattern.compile("ports(?:\\([^)]*\\))?\\s*:\\s*\\[([^]]*)]");
-    private static final List<String> BRIDGES = List.of("docker0", "br-+", "podman+", "cni-podman+");
+    private static final List<String> INSIDE = List.of("docker0", "br-+", "podman+", "cni-podman+", "slipvx");
     private static final List<String> PUBLIC = List.of("80", "443");
     private static final String CHAIN = "slipway-ports";
 
@@ -25,6 +30,15 @@ public record Firewall(Inventory inventory, HostSpec host) {
             return Stream.of(new Port(range, "tcp"), new Port(range, "udp"));
         }
 
+        static Port of(String text) {
+            String[] parts = text.split("/", 2);
+            return new Port(parts[0], parts.length == 2 ? parts[1] : "tcp");
+        }
+
+        String text() {
+            return range + "/" + protocol;
+        }
+
         String withColon() {
             return range.replace('-', ':');
         }
@@ -33,9 +47,7 @@ public record Firewall(Inventory inventory, HostSpec host) {
     /** One sentence for a finding. */
     public String advice() {
         return "allow "
-                + ports().stream()
-                        .map(port -> port.range() + "/" + port.protocol())
-                        .collect(Collectors.joining(", ")) + " from the cluster"
+                + fromHosts().stream().map(Port::text).collect(Collectors.joining(", ")) + " from the cluster"
                 + (host.runsTasks()
                         ? " and from the bridges of containers, whose host ports are open to all"
                                 + " until a rule closes them"
@@ -76,8 +88,22 @@ public record Firewall(Inventory inventory, HostSpec host) {
                 .toList();
     }
 
-    private List<String> open() {
-        return host.is(Role.PUBLIC_AGENT) ? PUBLIC : List.of();
+    /** Both ports, also while the network is off, so that an admin can switch it without new rules. */
+    private List<Port> tunnel() {
+        return host.runsTasks()
+                ? List.of(new Port(NetworkSettings.WIREGUARD_PORT + "-" + NetworkSettings.VXLAN_PORT, "udp"))
+                : List.of();
+    }
+
+    private List<Port> fromHosts() {
+        return Stream.concat(ports().stream(), tunnel().stream()).toList();
+    }
+
+    private List<Port> open() {
+        return Stream.concat(host.is(Role.PUBLIC_AGENT) ? PUBLIC.stream() : Stream.empty(), published.stream())
+                .map(Port::of)
+                .distinct()
+                .toList();
     }
 
     /**
@@ -105,15 +131,18 @@ public record Firewall(Inventory inventory, HostSpec host) {
         List<String> sources = new ArrayList<>();
         networks.forEach(network -> sources.add("from " + network));
         if (host.runsTasks()) {
-            BRIDGES.forEach(bridge -> sources.add("in on " + bridge));
+            INSIDE.forEach(bridge -> sources.add("in on " + bridge));
         }
         List<String> lines = new ArrayList<>();
         lines.add("for source in '" + String.join("' '", sources) + "'; do");
         ports().forEach(port ->
                 lines.add("  ufw allow $source to any port " + port.withColon() + " proto " + port.protocol()));
         lines.add("done");
-        open().forEach(port -> lines.add("ufw allow " + port + "/tcp"));
+        open().forEach(port -> lines.add("ufw allow " + port.withColon() + "/" + port.protocol()));
+        tunnel().forEach(port -> networks.forEach(
+                network -> lines.add("ufw allow from " + network + " to any port " + port.withColon() + " proto udp")));
         if (host.runsTasks()) {
+            lines.add("ufw route allow in on slipvx out on br-slipway");
             lines.add("sed -i '/^# BEGIN slipway/,/^# END slipway/d' /etc/ufw/after.rules");
             lines.add("printf '%s\\n' '# BEGIN slipway' '*mangle' ':" + CHAIN + " - [0:0]' \\");
             lines.add("  '-A FORWARD " + PUBLISHED + "' \\");
@@ -129,15 +158,17 @@ public record Firewall(Inventory inventory, HostSpec host) {
         String command = "firewall-cmd -q --permanent ";
         List<String> lines = new ArrayList<>();
         lines.add("for zone in $({ firewall-cmd --get-default-zone; firewall-cmd --get-active-zones; } |"
-                + " grep -o '^[^ ]*' | grep -vx docker | sort -u); do");
+                + " grep -o '^[^ ]*' | grep -vxE 'docker|slipway' | sort -u); do");
         for (String network : networks) {
-            ports().forEach(port ->
-                    lines.add("  " + command + "--zone=$zone --add-rich-rule='rule family=ipv4 source address="
-                            + network + " port port=" + port.range() + " protocol=" + port.protocol() + " accept'"));
+            fromHosts()
+                    .forEach(port -> lines.add(
+                            "  " + command + "--zone=$zone --add-rich-rule='rule family=ipv4 source address=" + network
+                                    + " port port=" + port.range() + " protocol=" + port.protocol() + " accept'"));
         }
-        open().forEach(port -> lines.add("  " + command + "--zone=$zone --add-port=" + port + "/tcp"));
+        open().forEach(port -> lines.add("  " + command + "--zone=$zone --add-port=" + port.text()));
         lines.add("done");
         if (host.runsTasks()) {
+            lines.addAll(tunnelZone(command));
             lines.add(command + "--direct --add-chain ipv4 mangle " + CHAIN);
             lines.add(command + "--direct --remove-rules ipv4 mangle " + CHAIN);
             List<String> rules = guard(networks);
@@ -150,12 +181,34 @@ public record Firewall(Inventory inventory, HostSpec host) {
         return lines;
     }
 
+    /** The tunnel leads to containers, and to the cluster's ports of this host. Policies exist since firewalld 0.9. */
+    private List<String> tunnelZone(String command) {
+        String zone = command + "--zone=slipway ";
+        String policy = "  " + command + "--policy=slipway-tunnel ";
+        return List.of(
+                "firewall-cmd --permanent --info-zone=slipway >/dev/null 2>&1 || " + command + "--new-zone=slipway",
+                zone + "--add-interface=slipvx --add-interface=slipwg",
+                zone
+                        + Stream.concat(fromHosts().stream(), open().stream())
+                                .map(port -> "--add-port=" + port.text())
+                                .collect(Collectors.joining(" ")),
+                "if policies=$(firewall-cmd --permanent --get-policies 2>/dev/null); then",
+                "  echo \"$policies\" | grep -q slipway-tunnel || " + command + "--new-policy=slipway-tunnel",
+                policy + "--add-ingress-zone=slipway",
+                policy + "--add-egress-zone=ANY",
+                policy + "--set-target=ACCEPT",
+                "else",
+                "  " + zone + "--set-target=ACCEPT",
+                "fi");
+    }
+
     /** Rules of iptables that keep outsiders from the host ports of containers. */
     private List<String> guard(List<String> networks) {
         List<String> rules = new ArrayList<>();
         networks.forEach(network -> rules.add("-s " + network + " -j RETURN"));
-        BRIDGES.forEach(bridge -> rules.add("-i " + bridge + " -j RETURN"));
-        open().forEach(port -> rules.add("-p tcp -m conntrack --ctorigdstport " + port + " -j RETURN"));
+        INSIDE.forEach(bridge -> rules.add("-i " + bridge + " -j RETURN"));
+        open().forEach(port -> rules.add(
+                "-p " + port.protocol() + " -m conntrack --ctorigdstport " + port.withColon() + " -j RETURN"));
         ofTasks()
                 .forEach(port -> rules.add(
                         "-p " + port.protocol() + " -m conntrack --ctorigdstport " + port.withColon() + " -j DROP"));

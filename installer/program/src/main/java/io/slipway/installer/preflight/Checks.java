@@ -340,7 +340,9 @@ final class Checks {
                     firewall ? "firewall" : "software",
                     unit + " runs",
                     firewall ? "none, or one that allows the ports of the cluster" : "no other cluster manager",
-                    firewall ? new Firewall(inventory, host).advice() : "stop it: systemctl disable --now " + unit);
+                    firewall
+                            ? new Firewall(inventory, host, List.of()).advice()
+                            : "stop it: systemctl disable --now " + unit);
         }
         for (String folder : facts.all("leftover")) {
             add(Severity.WARNING, "software", folder + " exists", "no DC/OS", "uninstall DC/OS first");

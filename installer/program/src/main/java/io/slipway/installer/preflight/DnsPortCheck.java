@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * With {@code dns: true} the resolver of a host asks port 53 of its address. A daemon that cannot have that port takes
  * another, and the cluster's names would not work. Pure.
  */
-final class DnsPortCheck {
+public final class DnsPortCheck {
     private static final String CHECK = "port 53";
     private static final String UNKNOWN = "-";
     private static final String ANY = "0.0.0.0";
@@ -39,10 +39,10 @@ final class DnsPortCheck {
     }
 
     /** @param installed whether a master or agent of this cluster runs there, and so may have the port */
-    static List<Finding> of(HostSpec host, Facts facts, Inventory inventory, boolean installed) {
+    public static List<Finding> of(HostSpec host, Facts facts, Inventory inventory, boolean installed) {
         boolean wanted = (host.isMaster() && usesPort(inventory.masterSettings()))
                 || (host.runsTasks() && usesPort(inventory.agentSettings()));
-        if (!inventory.dns() || !wanted) {
+        if (!inventory.containerDns() || !wanted) {
             return List.of();
         }
         String address = address(host, facts);
@@ -76,8 +76,9 @@ final class DnsPortCheck {
                 (certain ? "" : "unless it listens for IPv6 only, ") + remedy(other.get())));
     }
 
-    private static boolean usesPort(Map<String, String> settings) {
-        return settings.getOrDefault("dns-port", "53").equals("53");
+    /** Whether a daemon with these settings answers where resolvers ask. */
+    public static boolean usesPort(Map<String, String> settings) {
+        return settings.getOrDefault("dns-port", "53").equals("53") && !"false".equals(settings.get("dns"));
     }
 
     private static String address(HostSpec host, Facts facts) {

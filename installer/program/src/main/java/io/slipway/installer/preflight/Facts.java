@@ -69,7 +69,7 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
      * @param beforeMs the installer's clock before the query
      * @param afterMs the installer's clock after it
      */
-    static Facts parse(String lines, long beforeMs, long afterMs) {
+    public static Facts parse(String lines, long beforeMs, long afterMs) {
         Map<String, List<String>> values = new LinkedHashMap<>();
         lines.lines().forEach(line -> {
             int equals = line.indexOf('=');
@@ -158,6 +158,14 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
                                 + one("detected").map(text -> "'" + text + "'").orElse("nothing")
                                 + "; expected one IPv4 address",
                         FIX_DETECT));
+    }
+
+    /** The IPv4 address of each host of the cluster as this one resolves it, unless it is a loopback address. */
+    public Map<String, String> numbers() {
+        return all("resolved").stream()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> words.length == 2 && !words[1].startsWith("127."))
+                .collect(Collectors.toMap(words -> words[0], words -> words[1], (one, other) -> one));
     }
 
     /** The output of {@code ip-detect}, if it is an address. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Checks all hosts in parallel and reports all problems. It only changes the hosts temporarily, to run a probe. */
 public final class Preflight {
@@ -41,6 +42,15 @@ public final class Preflight {
         /** The number of findings with this severity. */
         public long count(Severity severity) {
             return findings.stream().filter(one -> one.severity() == severity).count();
+        }
+
+        /** The same with further findings. */
+        public Report with(List<Finding> more) {
+            return new Report(
+                    facts,
+                    Stream.concat(findings.stream(), more.stream())
+                            .sorted(Comparator.comparing(Finding::severity).reversed())
+                            .toList());
         }
 
         /** Whether the cluster can be installed. */

@@ -21,6 +21,7 @@ public record Compatibility(int formatLevel, String version) {
     /** The last build of 0.1.0, which does not state its level. */
     public static final int FIRST_LEVEL = 1;
 
+    private static final int NETWORK_LEVEL = 3;
     private static final String VERSION = "(\\d{1,9}(?:\\.\\d{1,9})*)";
     private static final Pattern LIBRARY =
             Pattern.compile("[^/]*/lib/(?:client/)?slipway-replication-" + VERSION + ".*\\.jar");
@@ -52,6 +53,11 @@ public record Compatibility(int formatLevel, String version) {
                     + "', expected a number; build the archive again with './slipway dist'");
         }
         return Integer.parseInt(text);
+    }
+
+    /** Whether the release has the container network. */
+    public boolean hasNetwork() {
+        return formatLevel >= NETWORK_LEVEL;
     }
 
     /** A program of a later release that the definition of an app, a pod or a job names. */

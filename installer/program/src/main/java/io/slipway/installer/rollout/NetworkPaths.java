@@ -30,8 +30,8 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
     /** Blocks. */
     List<Finding> from(Node node, Host host) {
         List<String> servers = nodes.stream()
-                .filter(one ->
-                        inventory.dns() && (one.equals(node) || one.spec().isMaster()))
+                .filter(one -> inventory.containerDns()
+                        && (one.equals(node) || (inventory.dns() && one.spec().isMaster())))
                 .map(one -> "dns:" + one.address() + "/leader.mesos")
                 .toList();
         List<String> places = new ArrayList<>();
@@ -41,7 +41,7 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
             pages.values().stream().filter(page -> !page.equals(own)).limit(1).forEach(places::add);
             places.addAll(servers);
         }
-        if (servers.isEmpty() && places.isEmpty()) {
+        if (!inventory.dns() && places.isEmpty()) {
             return List.of();
         }
         String folder = Shell.quoted(Probes.place(host, inventory.clusterName(), Probe.class));
@@ -49,7 +49,8 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
                 "probe=" + folder + "\ntrap 'rm -rf \"$probe\"' EXIT\n"
                         + "reach() { prefix=$1; shift; $prefix " + Postflight.java(node) + " -cp \"$probe\" "
                         + Probe.class.getName() + " reach \"$@\"; }\n"
-                        + "from_host=" + Shell.quoted(String.join(" ", servers)) + "\nfrom_container="
+                        + "from_host=" + Shell.quoted(inventory.dns() ? String.join(" ", servers) : "")
+                        + "\nfrom_container="
                         + Shell.quoted(String.join(" ", places)) + "\n" + Shell.script(NetworkPaths.class, "paths.sh"),
                 LIMIT);
         return findings(node.spec(), result.ok() ? result.out() : "skipped " + result.text());

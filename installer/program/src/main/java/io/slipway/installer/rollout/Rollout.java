@@ -45,6 +45,7 @@ public final class Rollout {
 
     private final Setting setting;
     private final StepRunner work;
+    private final Map<String, String> numbers = new LinkedHashMap<>();
 
     /**
      * What it works with.
@@ -94,6 +95,7 @@ public final class Rollout {
                 setting.fleet().onAll(hosts, (spec, host) -> Facts.of(host, setting.inventory(), setting.clock()));
         List<Node> nodes = new ArrayList<>();
         facts.forEach((spec, outcome) -> {
+            outcome.value().ifPresent(known -> known.numbers().forEach(numbers::putIfAbsent));
             outcome.failure().ifPresent(failure -> work.fail(spec, failure));
             outcome.value()
                     .flatMap(known -> address(spec, known)
@@ -166,7 +168,8 @@ public final class Rollout {
                 withAllMasters(nodes),
                 setting.release().id(),
                 secrets,
-                new MasterHistory(setting.state()).joined());
+                new MasterHistory(setting.state()).joined(),
+                numbers);
         Map<HostSpec, Node> bySpec = new LinkedHashMap<>();
         nodes.forEach(node -> bySpec.put(node.spec(), node));
         Map<Node, List<Step>> plan = new LinkedHashMap<>();

@@ -25,13 +25,14 @@ import java.util.function.Supplier;
 public final class TunnelledCluster implements Cluster {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration ANSWER = Duration.ofSeconds(15);
-    private static final Duration CALL = Duration.ofSeconds(20);
+
     private static final int UNKNOWN = 401;
 
     private final Fleet fleet;
     private final int port;
     private final Supplier<Optional<Credentials>> credentials;
     private final Clock clock;
+    private final Duration answer;
     private final Map<String, Door> doors = new ConcurrentHashMap<>();
 
     /** @param place the local end of the tunnel; it changes if the connection was lost */
@@ -42,10 +43,21 @@ public final class TunnelledCluster implements Cluster {
      * @param credentials for a cluster with TLS; requested on first use
      */
     public TunnelledCluster(Fleet fleet, int port, Supplier<Optional<Credentials>> credentials, Clock clock) {
+        this(fleet, port, credentials, clock, ANSWER);
+    }
+
+    private TunnelledCluster(
+            Fleet fleet, int port, Supplier<Optional<Credentials>> credentials, Clock clock, Duration answer) {
+        this.answer = answer;
         this.fleet = fleet;
         this.port = port;
         this.credentials = credentials;
         this.clock = clock;
+    }
+
+    /** The same cluster with another time limit for answers. */
+    public Cluster waiting(Duration limit) {
+        return new TunnelledCluster(fleet, port, credentials, clock, limit);
     }
 
     @Override
@@ -59,14 +71,14 @@ public final class TunnelledCluster implements Cluster {
         SlipwayClient client = client(credentials
                 .get()
                 .map(own -> secure(place, own))
-                .orElseGet(() -> new NetworkTransport(URI.create("http://" + place), CONNECT, ANSWER)));
+                .orElseGet(() -> new NetworkTransport(URI.create("http://" + place), CONNECT, answer)));
         doors.put(master.address(), new Door(place, client));
         return client;
     }
 
     private HttpTransport secure(String place, Credentials own) {
         URI door = URI.create("https://" + place);
-        NetworkTransport transport = new NetworkTransport(door, CONNECT, ANSWER, Optional.of(own.trust()));
+        NetworkTransport transport = new NetworkTransport(door, CONNECT, answer, Optional.of(own.trust()));
         return new LoginTransport(transport, () -> login(client(transport), own.account()));
     }
 
@@ -83,7 +95,7 @@ public final class TunnelledCluster implements Cluster {
         }
     }
 
-    private static SlipwayClient client(HttpTransport transport) {
-        return new SlipwayClient(transport, CALL, warning -> {});
+    private SlipwayClient client(HttpTransport transport) {
+        return new SlipwayClient(transport, CONNECT.plus(answer), warning -> {});
     }
 }

@@ -29,7 +29,7 @@ public final class Removal {
                     "check " + Planner.RECORD + " there, then run the command again");
         }
         owner.checkRemoval(Optional.of(looked.out().strip()).filter(id -> !id.isEmpty()));
-        Result result = host.run(scripts.changing(Scripts.text("remove.sh")), timeout);
+        Result result = host.run(scripts.changing(Scripts.text("network.sh") + Scripts.text("remove.sh")), timeout);
         if (!result.ok()) {
             throw new HostException(
                     HostException.Kind.FAILED,

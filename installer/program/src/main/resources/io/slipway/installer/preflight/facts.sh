@@ -126,6 +126,14 @@ for card in /sys/class/net/*; do
   name=${card##*/}
   [ "$name" = lo ] || say mtu "$name $(cat "$card/mtu" 2>/dev/null)"
 done
+if have ip; then
+  ip -4 -o route show table all 2>/dev/null | grep -vE ' (dev (slipvx|slipwg|br-slipway)|table 479[89])( |$)|^(broadcast|unreachable|blackhole|prohibit|throw) ' |
+    sed -n 's/^local //; s/^\([0-9][0-9./]* .*dev [^ ]*\).*/route=\1/p'
+  ip -4 -o address show 2>/dev/null | while read -r _ device _ address _; do say device "${address%/*} $device"; done
+fi
+grep -qsE '^ *[0-9]+: [0-9A-F]+:12BF ' /proc/net/udp /proc/net/udp6 && say udp 4799
+grep -qsE '^ *[0-9]+: [0-9A-F]+:12BE ' /proc/net/udp /proc/net/udp6 && say udp 4798
+[ -e /var/lib/slipway/started/slipway-agent.service ] && say agent-installed yes
 have hostname && say addresses "$(hostname -I 2>/dev/null)"
 while read -r word value _; do [ "$word" = nameserver ] && say nameserver "$value"; done </etc/resolv.conf 2>/dev/null
 say own-name "$(getent hosts "$(uname -n)" 2>/dev/null | sed -n '1s/ .*//p')"

@@ -1,5 +1,5 @@
 # Removes everything that is listed in installed.json on this host, in reverse order of creation, and then the list
-# itself. Stops all tasks. Requires steps.sh.
+# itself. Stops all tasks. Requires steps.sh and network.sh.
 record=$R/var/lib/slipway/installed.json
 cgroups=$R/sys/fs/cgroup
 
@@ -96,6 +96,7 @@ remove_all() {
     end_processes "$unit"
   done
   remove_containers "$R/var/lib/slipway/agent/agents/0/meta" || return 1
+  remove_network "$R/var/lib/slipway/agent" || return 1
   remove_slices
   rm -f "$R$engine_proxy" "$R$engine_proxy.started" "$R$engine_drop_in"
   [ -n "$R" ] || remove_vip_rules /etc/slipway/agent.conf

@@ -223,6 +223,8 @@ remove_setting() { [ ! -f "$R$1/$2" ] || { rm "$R$1/$2" && reload_settings "$1";
 reload_settings() { # FOLDER
   if [ "$1" = /etc/NetworkManager ] && systemctl is-active --quiet NetworkManager.service; then
     systemctl reload NetworkManager.service
+  elif [ "$1" = /etc/systemd/network ] && systemctl is-active --quiet systemd-networkd.service; then
+    networkctl reload 2>/dev/null || true # before systemd 244 the file counts from the next boot
   fi
 }
 

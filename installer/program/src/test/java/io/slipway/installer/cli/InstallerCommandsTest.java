@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -203,6 +204,26 @@ class InstallerCommandsTest {
                 .isEqualTo(2);
         assertThat(run("install", "firewall", "10.0.0.2", "--network", "10.0.0.0/33"))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void opensTheTunnelToTheClusterAndPublishedPortsToAll() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), "masters: [10.0.0.1]\nagents: [10.0.0.2]\n");
+
+        assertThat(run("install", "firewall", "10.0.0.2", "--network", "10.0.0.0/24", "--open", "31005/udp"))
+                .isZero();
+
+        assertThat(out.toString())
+                .contains(
+                        "ufw allow from 10.0.0.0/24 to any port 4798:4799 proto udp",
+                        "ufw allow 31005/udp",
+                        "--add-port=31005/udp")
+                .containsSubsequence("-p udp -m conntrack --ctorigdstport 31005 -j RETURN", "31000:32000 -j DROP");
+        for (String wrong : List.of("0", "65536", "90-80", "80/icmp", "80;id")) {
+            assertThat(run("install", "firewall", "10.0.0.2", "--network", "10.0.0.0/24", "--open", wrong))
+                    .as(wrong)
+                    .isEqualTo(2);
+        }
     }
 
     @Test

@@ -46,7 +46,7 @@ class PlannerTest {
     private final List<Node> nodes = inventory.hosts().stream()
             .map(spec -> new Node(spec, spec.address(), "/usr/lib/jvm/java-17"))
             .toList();
-    private final DesiredState desired = new DesiredState(inventory, nodes, RELEASE, SECRETS, Set.of());
+    private final DesiredState desired = new DesiredState(inventory, nodes, RELEASE, SECRETS, Set.of(), Map.of());
 
     private static String content(List<Item> items, String path) {
         return items.stream()
@@ -65,8 +65,23 @@ class PlannerTest {
         Inventory https = InventoryReader.read("masters: [10.0.0.1]\nagents: [10.0.0.2]\nfront-door-port: 443\n")
                 .inventory()
                 .orElseThrow();
-        assertThat(content(new DesiredState(https, nodes, RELEASE, SECRETS, Set.of()).on(nodes.get(0)), path))
+        assertThat(content(new DesiredState(https, nodes, RELEASE, SECRETS, Set.of(), Map.of()).on(nodes.get(0)), path))
                 .contains("\nCapabilityBoundingSet=CAP_NET_BIND_SERVICE\nAmbientCapabilities=CAP_NET_BIND_SERVICE\n");
+    }
+
+    @Test
+    void namesForContainersLeaveTheHostsResolverAlone() {
+        Inventory named = InventoryReader.read("masters: [one]\nagents: [one]")
+                .inventory()
+                .orElseThrow()
+                .withContainerNames();
+        Node node = new Node(named.hosts().get(0), "one", "");
+
+        List<Item> items =
+                new DesiredState(named, List.of(node), RELEASE, SECRETS, Set.of(), Map.of("one", "10.0.0.1")).on(node);
+
+        assertThat(content(items, "/etc/slipway/agent.conf")).contains("\ndns = true\n", "container-dns = 10.0.0.1\n");
+        assertThat(items).contains(new Item.Resolver(List.of()));
     }
 
     @Test
@@ -142,7 +157,7 @@ class PlannerTest {
         Inventory one =
                 InventoryReader.read("masters: [10.0.0.1]\n" + yaml).inventory().orElseThrow();
         Node node = new Node(one.hosts().get(0), "10.0.0.1", "");
-        return new DesiredState(one, List.of(node), RELEASE, SECRETS, Set.of())
+        return new DesiredState(one, List.of(node), RELEASE, SECRETS, Set.of(), Map.of())
                 .on(node).stream()
                         .filter(item -> item.name().equals("/etc/slipway/proxy.env"))
                         .map(Item.TextFile.class::cast)
@@ -152,7 +167,7 @@ class PlannerTest {
 
     @Test
     void writesCertificatesAndJoinFiles() {
-        DesiredState secured = new DesiredState(inventory, nodes, RELEASE, SECURED, Set.of());
+        DesiredState secured = new DesiredState(inventory, nodes, RELEASE, SECURED, Set.of(), Map.of());
         List<Item> master = secured.on(nodes.get(0));
         List<Item> agent = secured.on(nodes.get(3));
 
@@ -181,7 +196,7 @@ class PlannerTest {
 
     @Test
     void newCertificatesDoNotRestartDaemons() {
-        List<Item> before = new DesiredState(inventory, nodes, RELEASE, SECURED, Set.of()).on(nodes.get(0));
+        List<Item> before = new DesiredState(inventory, nodes, RELEASE, SECURED, Set.of(), Map.of()).on(nodes.get(0));
         Secrets.Tls tls = SECURED.tls().orElseThrow();
         Secrets renewed = new Secrets(
                 "plant-1",
@@ -196,7 +211,7 @@ class PlannerTest {
 
         assertThat(Planner.steps(
                         "plant-1",
-                        new DesiredState(inventory, nodes, RELEASE, renewed, Set.of()).on(nodes.get(0)),
+                        new DesiredState(inventory, nodes, RELEASE, renewed, Set.of(), Map.of()).on(nodes.get(0)),
                         new ObservedState(there, Set.of())))
                 .filteredOn(step -> step.item().kind() != Item.Kind.RECORD)
                 .extracting(Step::text)
@@ -205,7 +220,7 @@ class PlannerTest {
 
     @Test
     void showsNoSecret() {
-        new DesiredState(inventory, nodes, RELEASE, SECURED, Set.of())
+        new DesiredState(inventory, nodes, RELEASE, SECURED, Set.of(), Map.of())
                 .on(nodes.get(0))
                 .forEach(item -> assertThat(item.toString()).doesNotContain("k3y"));
         assertThat(SECURED + " " + SECURED.tls()).doesNotContain("k3y", "0123456789abcdef");

@@ -26,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -70,7 +71,8 @@ class StepsOnAFolderTest {
                         List.of(node),
                         release.id(),
                         new Secrets("c-1", "0123456789abcdef", Optional.empty()),
-                        Set.of())
+                        Set.of(),
+                        Map.of())
                 .on(node);
     }
 

@@ -39,7 +39,7 @@ class DependencyRulesTest {
     /** {@code runtime}, and the programs that run without it on their class path. */
     private static final String WITH_OWN_TIME =
             "io\\.slipway\\.(runtime|pipeline.*cassandra|universe\\.sparkmanager)\\..*"
-                    + "|io\\.slipway\\.(installer\\..*\\.(Probe|FileTransfer)|universe\\.jenkins\\..*BuildGuard)";
+                    + "|io\\.slipway\\.(installer\\..*\\.(Probe|DatagramProbe|FileTransfer)|universe\\.jenkins\\..*BuildGuard)";
 
     /**
      * Module to the modules it may import. A module that is missing here may import nothing and be imported by none.

@@ -1,0 +1,363 @@
+package io.slipway.installer.network;
+
+import io.slipway.client.ClientException;
+import io.slipway.installer.fleet.Fleet;
+import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.inventory.Inventory;
+import io.slipway.installer.inventory.NetworkSettings;
+import io.slipway.installer.inventory.NetworkSettings.Teams;
+import io.slipway.installer.inventory.Role;
+import io.slipway.installer.preflight.DnsPortCheck;
+import io.slipway.installer.preflight.Facts;
+import io.slipway.installer.preflight.Finding;
+import io.slipway.installer.preflight.Severity;
+import io.slipway.installer.rollout.RolloutException;
+import io.slipway.installer.state.StateFolder;
+import io.slipway.installer.steps.NetworkStep;
+import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Retry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The container network in one run of the installer: {@link #check} decides, {@link #prepare} runs before daemons are
+ * changed, and {@link #apply} afterwards. What {@code cluster.yaml} asks for must work; a default that cannot is given
+ * up with a warning. Used by one thread.
+ */
+public final class NetworkSetup {
+    private static final NetworkSettings NONE = NetworkSettings.NONE;
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final String STAYS_OFF = "otherwise the container network stays off, and teams stay open";
+
+    private final Setting setting;
+    private final NetworkMemory memory;
+    private final NetworkSettings wish;
+    private @Nullable List<Finding> findings;
+    private NetworkSettings defaults = NONE;
+    private NetworkSettings current = NONE;
+    private NetworkSettings change = NONE;
+    private List<HostSpec> joining = List.of();
+    private boolean names;
+    private String givenUp = "";
+
+    /** @param notes gets progress messages and warnings */
+    public record Setting(
+            Fleet fleet,
+            Inventory inventory,
+            StateFolder state,
+            RunningNetwork network,
+            Clock clock,
+            Consumer<String> notes) {}
+
+    /**
+     * The cluster at the beginning of the run.
+     *
+     * @param fresh whether no deployment has begun yet
+     * @param secured whether it has a login
+     * @param supported whether its release has the network; it is only asked if that matters
+     */
+    public record Situation(boolean fresh, boolean secured, BooleanSupplier supported) {}
+
+    /** @param setting what it works with */
+    public NetworkSetup(Setting setting) {
+        this.setting = setting;
+        this.memory = new NetworkMemory(setting.state());
+        this.wish = setting.inventory().network();
+    }
+
+    /** The inventory, with name servers for containers if they come with the network. */
+    public Inventory inventory() {
+        return names || memory.hasNames() ? setting.inventory().withContainerNames() : setting.inventory();
+    }
+
+    /** The lines of {@code cluster.yaml} that describe what {@link #apply} will change. */
+    public List<String> changes() {
+        return change.lines();
+    }
+
+    /** As the other {@code check}, but it asks the hosts for their facts if it needs them. */
+    public List<Finding> check(Situation situation) {
+        return check(
+                situation,
+                () -> TunnelPaths.values(setting.fleet()
+                        .onAll(
+                                setting.inventory().hosts(),
+                                (spec, host) -> Facts.of(host, setting.inventory(), setting.clock()))));
+    }
+
+    /** Decides what to change, and checks the hosts for it. Later calls return the same findings. */
+    public List<Finding> check(Situation situation, Supplier<Map<HostSpec, Facts>> facts) {
+        if (findings == null) {
+            decide(situation);
+            findings = refusal(situation)
+                    .map(List::of)
+                    .orElseGet(() -> change.or(current).isOn() ? survey(facts.get()) : List.of());
+        }
+        return findings;
+    }
+
+    private void decide(Situation situation) {
+        current = situation.fresh() ? NONE : setting.network().settings();
+        boolean local = setting.inventory().hosts().stream()
+                .anyMatch(host -> host.address().matches("localhost|127\\.[0-9.]+"));
+        if (!situation.fresh()) {
+            defaults = memory.defaults();
+        } else if (isRequired() || (!local && situation.supported().getAsBoolean())) {
+            defaults = NONE.switched(true).withTeams(Optional.of(Teams.CLOSED).filter(any -> situation.secured()));
+        }
+        NetworkSettings asked = wish.without(memory.applied());
+        if (!asked.or(defaults).or(current).on().orElse(true)) {
+            defaults = NONE;
+            // The keys of the tunnel count when it is next switched on.
+            asked = NONE.switched(false).withTeams(asked.teams());
+        }
+        change = asked.or(defaults).without(current);
+    }
+
+    /** Whether {@code cluster.yaml} asks for something that needs the network. */
+    private boolean isRequired() {
+        return wish.isOn() || wish.separatesTeams() || wish.usesWireguard();
+    }
+
+    private boolean mayGiveUp() {
+        return !isRequired() && !defaults.equals(NONE);
+    }
+
+    private Optional<Finding> refusal(Situation situation) {
+        if (isRequired()
+                && !change.equals(NONE)
+                && current.equals(NONE)
+                && !situation.supported().getAsBoolean()) {
+            return error("its release has no container network", "0.3.0 or later", "upgrade and finalize first");
+        }
+        if (change.separatesTeams() && !situation.secured()) {
+            return error("it has no login, and so no teams", "a login", "remove network-teams");
+        }
+        if (change.separatesTeams() && !change.or(current).on().orElse(true)) {
+            return error(
+                    "the container network is off",
+                    "on, for network-teams",
+                    "set 'network: true', or run 'slipway network on'");
+        }
+        if (change.teams().equals(Optional.of(Teams.CLOSED))
+                && current.teams().equals(Optional.of(Teams.OPEN))
+                && defaults.equals(NONE)
+                && setting.network().hasTasks()) {
+            return error(
+                    "tasks run, and may use other teams",
+                    "a report before teams are closed",
+                    "deploy 'network-teams: report' first, and read 'slipway network refused'");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Finding> error(String found, String expected, String remedy) {
+        return Optional.of(new Finding("cluster", "network", Severity.ERROR, found, expected, remedy));
+    }
+
+    /** While the tunnel stays as it is, only new agents are checked. */
+    private List<Finding> survey(Map<HostSpec, Facts> facts) {
+        NetworkChecks checks = new NetworkChecks(setting.inventory(), facts);
+        boolean all = !change.withTeams(Optional.empty()).equals(NONE);
+        List<HostSpec> hosts = facts.entrySet().stream()
+                .filter(host -> all
+                        || (host.getKey().runsTasks()
+                                && host.getValue().one("agent-installed").isEmpty()))
+                .map(Map.Entry::getKey)
+                .toList();
+        NetworkSettings wanted = change.isOn()
+                ? new NetworkSettings(
+                        change.on(),
+                        Optional.of(wish.range().orElseGet(() -> checks.freeRange(current.range()))),
+                        wish.mtu(),
+                        wish.or(current).wireguard(),
+                        change.teams())
+                : change.or(current);
+        NetworkSurvey survey = NetworkSurvey.of(setting.fleet(), checks, hosts, wanted);
+        List<Finding> found = new ArrayList<>(survey.findings());
+        Optional<Finding> fault =
+                found.stream().filter(one -> one.severity() == Severity.ERROR).findFirst();
+        if (fault.isPresent() && change.isOn() && mayGiveUp()) {
+            giveUp(text(fault.get()));
+            found.replaceAll(one -> one.severity() == Severity.ERROR ? NetworkChecks.warning(one, STAYS_OFF) : one);
+            return found;
+        }
+        joining = hosts.stream().filter(HostSpec::runsTasks).toList();
+        change = change.isOn() ? survey.settings() : change;
+        if (change.isOn()
+                && inventory().names().isEmpty()
+                && DnsPortCheck.usesPort(inventory().agentSettings())) {
+            names = survey.obstaclesToNames().isEmpty();
+            found.addAll(survey.obstaclesToNames());
+        }
+        return found;
+    }
+
+    private static String text(Finding one) {
+        return one.host() + ", " + one.check() + ": " + one.found() + " (expected: " + one.expected() + "); "
+                + one.remedy();
+    }
+
+    private void giveUp(String why) {
+        givenUp = why;
+        change = NONE;
+    }
+
+    /**
+     * Saves the decision, and gives the agents that join the network its programs.
+     *
+     * @param failed hosts that must not be changed
+     */
+    public void prepare(Set<HostSpec> failed) {
+        memory.save(memory.applied(), defaults);
+        Optional<String> fault =
+                provide(joining.stream().filter(host -> !failed.contains(host)).toList(), change.or(current));
+        if (fault.isPresent() && !(change.isOn() && mayGiveUp())) {
+            throw new RolloutException(
+                    "no daemon was changed, because the container network cannot work on " + fault.get());
+        }
+        fault.ifPresent(this::giveUp);
+        if (names) {
+            memory.saveNames();
+        }
+    }
+
+    /** Prepares agents for a network that the installer has not switched on for them, as after a restore. */
+    public void prepareIfUsed(Set<HostSpec> failed) {
+        NetworkSettings now = setting.network().settings();
+        if (now.isOn()) {
+            provide(
+                            setting.inventory().agents().stream()
+                                    .filter(host -> !failed.contains(host) && !joining.contains(host))
+                                    .toList(),
+                            now)
+                    .ifPresent(
+                            fault -> setting.notes().accept("warning: the container network cannot work on " + fault));
+        }
+    }
+
+    private Optional<String> provide(List<HostSpec> agents, NetworkSettings settings) {
+        NetworkStep step = new NetworkStep(
+                setting.inventory().ssh().commandTimeout(),
+                setting.inventory().proxyVariables(List.of()),
+                settings.usesWireguard());
+        List<String> faults = new ArrayList<>();
+        setting.fleet().onAll(agents, (spec, host) -> step.provide(host)).forEach((spec, outcome) -> {
+            outcome.value()
+                    .filter(programs -> !programs.isEmpty())
+                    .ifPresent(programs -> setting.notes().accept(spec + ": installed " + String.join(", ", programs)));
+            outcome.failure().ifPresent(failure -> faults.add(spec + ": " + failure.found() + "; " + failure.remedy()));
+        });
+        return faults.stream().reduce((one, other) -> one + "\n" + other);
+    }
+
+    /**
+     * Gives the masters what {@link #check} has decided; nothing if that was not called.
+     *
+     * @throws RolloutException if something that {@code cluster.yaml} asks for does not work
+     */
+    public void apply() {
+        if (findings == null) {
+            return;
+        }
+        current = setting.network().settings();
+        if (current.equals(NONE) && !change.isOn() && !isRequired() && defaults.equals(NONE)) {
+            return;
+        }
+        if (!change.isOn()) {
+            change = change.without(current);
+        }
+        NetworkSettings tunnel = change.withTeams(change.teams().filter(teams -> teams == Teams.OPEN));
+        try {
+
+            send(tunnel);
+            memory.save(wish.withTeams(memory.applied().teams()), NONE.withTeams(defaults.teams()));
+
+            if (change.separatesTeams()) {
+                separateTeams();
+            }
+        } catch (ClientException e) {
+            if (e.status() != 409 || !mayGiveUp()) {
+                throw new RolloutException("the masters did not change the network: " + e.getMessage());
+            }
+            giveUp(String.valueOf(e.getMessage()));
+        }
+        memory.save(wish, NONE);
+        report();
+    }
+
+    private void separateTeams() {
+        if (!current.separatesTeams() && change.teams().equals(Optional.of(Teams.CLOSED))) {
+            send(NONE.withTeams(Optional.of(Teams.REPORT)));
+        }
+
+        send(NONE.withTeams(change.teams()));
+    }
+
+    private void send(NetworkSettings settings) {
+        if (!settings.equals(NONE)) {
+            setting.network().change(settings);
+        }
+    }
+
+    private static Optional<String> fault(RunningNetwork.Agent agent) {
+        return agent.problems().stream()
+                .reduce((one, other) -> one + "; " + other)
+                .or(() -> Optional.of("it has not applied the settings").filter(any -> !agent.current()));
+    }
+
+    private void report() {
+        NetworkSettings now = setting.network().settings();
+        if (!givenUp.isEmpty()) {
+            setting.notes()
+                    .accept("warning: " + (now.isOn() ? "" : "the container network is off, and ")
+                            + "teams can reach each other's tasks: " + givenUp
+                            + "\nCorrect that, then deploy 'network: true', and with a login 'network-teams: closed'.");
+            return;
+        }
+        if (!change.equals(NONE)) {
+            setting.notes().accept("applied " + String.join(", ", change.lines()));
+        }
+        NetworkSettings overruled = now.isOn() || isRequired() ? wish.without(now) : NONE;
+        overruled
+                .lines()
+                .forEach(line -> setting.notes()
+                        .accept("note: cluster.yaml has '" + line
+                                + "', but an admin has changed that since; see 'slipway network status'"));
+    }
+
+    /** Lets each agent send full-size packets through the tunnel; no findings while the network is off. */
+    public List<Finding> postflight() {
+        if (!setting.network().settings().isOn()) {
+            return List.of();
+        }
+        try {
+            return Retry.every(Duration.ofSeconds(1))
+                    .within(setting.clock(), PATIENCE)
+                    .poll(
+                            () -> setting.network().probe(),
+                            agents -> agents.stream()
+                                    .allMatch(agent -> fault(agent).isEmpty()))
+                    .stream()
+                    .map(agent -> NetworkChecks.judge(
+                            HostSpec.of(agent.host(), Role.AGENT),
+                            "tunnel",
+                            fault(agent),
+                            "full-size packets reach other agents",
+                            "check network-mtu and the firewalls; " + NetworkChecks.FIREWALL))
+                    .toList();
+        } catch (ClientException e) {
+            return error(String.valueOf(e.getMessage()), "a result from each agent", "see 'slipway network status'")
+                    .stream()
+                    .toList();
+        }
+    }
+}
