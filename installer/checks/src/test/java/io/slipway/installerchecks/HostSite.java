@@ -109,6 +109,13 @@ final class HostSite implements AutoCloseable {
         return fresh;
     }
 
+    /** Starts a virtual machine on the same switch, from a root file system of the full check. */
+    EmulatedHost emulate(String name, Path root) {
+        EmulatedHost host = new EmulatedHost(engine, name, prefix, key);
+        host.boot(root);
+        return host;
+    }
+
     /** Unique on this machine; part of the names of its folder, cgroup and cable. */
     String name() {
         return engine.name();
