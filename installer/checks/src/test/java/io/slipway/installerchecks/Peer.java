@@ -91,7 +91,8 @@ record Peer(String owner, Form form, TestHost host) {
                 String job = owner + "." + shortName();
                 TwoTeams.must(who, "POST", "/v1/jobs", """
         {'id':'%s','run':{'cpus':0.1,'mem':64,'cmd':'%s','docker':{'image':'%s'},'networks':[{'mode':'container/bridge'}],
-         'restart':{'policy':'ON_FAILURE'},'placement':{'constraints':[{'attribute':'hostname','operator':'IS','value':'%s'}]}}}""".formatted(job, command(), IMAGE, host.address()));
+         'restart':{'policy':'ON_FAILURE'},
+         'placement':{'constraints':[{'attribute':'hostname','operator':'IS','value':'%s'}]}}}""".formatted(job, command(), IMAGE, host.address()));
                 TwoTeams.must(who, "POST", "/v1/jobs/" + job + "/runs", "");
             }
             case MACHINE ->
