@@ -99,14 +99,15 @@ class NetworkSetupTest {
         }
     }
 
-    /** Their clock runs while they are asked about agents. */
+    /** Their clock runs while they probe, or refuse for good. */
     private static final class Masters implements RunningNetwork, Clock {
         private NetworkSettings settings = InventoryReader.readNetwork(
                 "{network: false, network-range: 10.200.0.0/14, network-mtu: 1500, network-wireguard: false, network-teams: open}");
         private final List<String> changes = new ArrayList<>();
         private List<String> problems = List.of();
         private String killedAt = "";
-        private long nanos;
+        private boolean busy;
+private long nanos;
 
         @Override
         public NetworkSettings settings() {
@@ -119,9 +120,8 @@ class NetworkSetupTest {
                 killedAt = "";
                 throw new IllegalStateException("killed");
             }
-            if (!problems.isEmpty()) {
-                throw refusal();
-            }
+            if (busy) { busy = false; throw refusal(); }
+if (!problems.isEmpty()) { nanos += Duration.ofMinutes(3).toNanos(); throw refusal(); }
             changes.addAll(change.without(settings).lines());
             settings = change.or(settings);
         }
@@ -202,8 +202,9 @@ class NetworkSetupTest {
         assertThat(setup("dns: false").inventory().containerDns()).isFalse();
     }
 
-    @Test
-    void teamsStayOpenWithoutALogin() {
+    @Test void aBusyAgentDoesNotEndTheDefault() { masters.busy = true; deploy(""); assertThat(masters.changes).contains("network-teams: closed"); }
+
+@Test void teamsStayOpenWithoutALogin() {
         secured = false;
         assertThat(deploy("network-teams: closed")).containsExactly("error network: it has no login, and so no teams");
         deploy("");
