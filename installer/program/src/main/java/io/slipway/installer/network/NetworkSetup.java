@@ -36,8 +36,8 @@ public final class NetworkSetup {
     private static final NetworkSettings NONE = NetworkSettings.NONE;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int REFUSED = 409;
-private static final int ATTEMPTS = 5;
-private static final String STAYS_OFF = "otherwise the container network stays off, and teams stay open";
+    private static final int ATTEMPTS = 5;
+    private static final String STAYS_OFF = "otherwise the container network stays off, and teams stay open";
 
     private final Setting setting;
     private final NetworkMemory memory;
@@ -305,8 +305,19 @@ private static final String STAYS_OFF = "otherwise the container network stays o
     }
 
     /** The masters also refuse because of an agent that has just started, and is too busy to answer in time. */
-private void send(NetworkSettings settings) { if (!settings.equals(NONE)) {
-NetworkSettings unused = Retry.every(Duration.ofSeconds(3)).attempts(ATTEMPTS).within(setting.clock(), Duration.ofMinutes(2)).call(() -> { setting.network().change(settings); return settings; }, failure -> failure instanceof ClientException refusal && refusal.status() == REFUSED); } }
+    private void send(NetworkSettings settings) {
+        if (!settings.equals(NONE)) {
+            NetworkSettings unused = Retry.every(Duration.ofSeconds(3))
+                    .attempts(ATTEMPTS)
+                    .within(setting.clock(), Duration.ofMinutes(2))
+                    .call(
+                            () -> {
+                                setting.network().change(settings);
+                                return settings;
+                            },
+                            failure -> failure instanceof ClientException refusal && refusal.status() == REFUSED);
+        }
+    }
 
     private static Optional<String> fault(RunningNetwork.Agent agent) {
         return agent.problems().stream()

@@ -107,7 +107,7 @@ class NetworkSetupTest {
         private List<String> problems = List.of();
         private String killedAt = "";
         private boolean busy;
-private long nanos;
+        private long nanos;
 
         @Override
         public NetworkSettings settings() {
@@ -120,8 +120,14 @@ private long nanos;
                 killedAt = "";
                 throw new IllegalStateException("killed");
             }
-            if (busy) { busy = false; throw refusal(); }
-if (!problems.isEmpty()) { nanos += Duration.ofMinutes(3).toNanos(); throw refusal(); }
+            if (busy) {
+                busy = false;
+                throw refusal();
+            }
+            if (!problems.isEmpty()) {
+                nanos += Duration.ofMinutes(3).toNanos();
+                throw refusal();
+            }
             changes.addAll(change.without(settings).lines());
             settings = change.or(settings);
         }
@@ -202,9 +208,15 @@ if (!problems.isEmpty()) { nanos += Duration.ofMinutes(3).toNanos(); throw refus
         assertThat(setup("dns: false").inventory().containerDns()).isFalse();
     }
 
-    @Test void aBusyAgentDoesNotEndTheDefault() { masters.busy = true; deploy(""); assertThat(masters.changes).contains("network-teams: closed"); }
+    @Test
+    void aBusyAgentDoesNotEndTheDefault() {
+        masters.busy = true;
+        deploy("");
+        assertThat(masters.changes).contains("network-teams: closed");
+    }
 
-@Test void teamsStayOpenWithoutALogin() {
+    @Test
+    void teamsStayOpenWithoutALogin() {
         secured = false;
         assertThat(deploy("network-teams: closed")).containsExactly("error network: it has no login, and so no teams");
         deploy("");
