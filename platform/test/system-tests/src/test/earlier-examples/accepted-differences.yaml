@@ -10,6 +10,11 @@
   facts: ['out: Versions ', 'out/releaseVersion', '^\+ out: backup\.ca ', '/v2AppMustacheTemplate ']
   reason: The packages have new releases, with more options and labels.
 - from: [0.1.0, 0.2.0]
+  cli: [old, new]
+  examples: package describe
+  facts: ['^\+ out: security\.login ', 'out: Cassandra .* without authentication']
+  reason: The new releases of these packages can require a login, and their descriptions say so.
+- from: [0.1.0, 0.2.0]
   cli: [new]
   examples: secret create kafka/tls/\S+ .*--replace
   facts: ['out: Secret \S+ (has a new value|is unchanged)']

@@ -52,9 +52,14 @@ public final class Network {
         return send(path, Json.object().with("with", Json.texts(teams)).with("ports", Json.texts(ports)));
     }
 
-    /** Ends a share, and its connections. Returns the {@link #status}. */
-    public Json unshare(String path, List<String> teams) {
-        return send(path, Json.object().with("with", Json.texts(teams)).with("remove", true));
+    /** Ends a share, or that of these ports, and its connections. Returns the {@link #status}. */
+    public Json unshare(String path, List<String> teams, List<String> ports) {
+        return send(
+                path,
+                Json.object()
+                        .with("with", Json.texts(teams))
+                        .with("ports", Json.texts(ports))
+                        .with("remove", true));
     }
 
     private Json send(String path, Json change) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The container network between Debian's Docker and its newest one, from switching it on to switching it off. */
-@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.WIREGUARD})
 @LongTest(
         seconds = 100,
         guards = {"vips", "topology"})
@@ -62,6 +62,17 @@ class ClusterNetworkSystemTest {
             for (String from : AGENTS) {
                 for (String to : AGENTS) {
                     awaitAnswer(from, from, to, to);
+                    assertThat(engines.get(from)
+                                    .docker(
+                                            "exec",
+                                            container(from, from),
+                                            "busybox",
+                                            "nslookup",
+                                            "-type=a",
+                                            to + ".",
+                                            "127.0.0.11"))
+                            .as("the answer for nginx with 'resolver 127.0.0.11'")
+                            .contains("Address: 11.");
                     awaitAnswer(from, from, to + ".shop.test.", to); // the last dot leaves out the search domains
                     awaitAnswer(from, from, to + "-shop.marathon.autoip.dcos.thisdcos.directory", to);
                     awaitAnswer(from, from, to + ".marathon.l4lb.thisdcos.directory:90", to);
@@ -76,6 +87,7 @@ class ClusterNetworkSystemTest {
             assertThat(slipway.cli("network", "check", "OUTSIDE", "/shop/new:80")
                             .out())
                     .contains("does not reach", "publish it");
+            wireguardIsTriedBeforeTrafficDependsOnIt();
             aReleaseThatDropsItsMappingLosesNoRequest();
             engines.get("new").stopDaemon();
             awaitAnswer("old", "old", "new", "new");
@@ -113,6 +125,14 @@ class ClusterNetworkSystemTest {
         assertThat(slipway.cli("network", "status").out())
                 .contains("10.200.0.0/24", "10.200.1.0/24", "works")
                 .doesNotContain("broken");
+    }
+
+    private void wireguardIsTriedBeforeTrafficDependsOnIt() {
+        network.host("new")
+                .run("nft", "table ip wall { chain c { type filter hook input priority 0; udp dport 4798 drop; }; }");
+        assertThat(slipway.send("PATCH", NETWORK, "{\"wireguard\":true}").body())
+                .contains("nothing was changed", network.address("new") + " does not answer; open UDP port 4798")
+                .doesNotContain(network.address("old") + " does not answer");
     }
 
     private void aReleaseThatDropsItsMappingLosesNoRequest() {

@@ -203,8 +203,10 @@ public final class DockerContainerizer implements Containerizer {
                 .fill(present.name(), image.container(), ContainerUsers.isRoot(user) || image.group() != null);
         String name = ContainerRequest.name(spec.id());
         NewVolumes volumes = NewVolumes.of(engine, image.container());
-        JsonNode created = names.create(
-                request, () -> gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus()));
+        JsonNode created = names.create(request, () -> {
+            OwnResolver.mount(request, spec.records());
+            return gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus());
+        });
         String id = created.path("Id").asText();
 
         Optional<Owner> owner = ContainerUsers.of(engine, id, user);

@@ -36,6 +36,14 @@ record PortReport(Context context, SlipwayClient client, ClusterFacts facts, Tra
                 out.accept(subject + port.address() + ".");
             }
         }
+        if (!facts.local()
+                && facts.allPorts()
+                && facts.confined()
+                && !translation.published().isEmpty()) {
+            context.terminal()
+                    .note("Published ports are open to other teams too."
+                            + " The services of this file reach each other without 'ports'.");
+        }
         if (!facts.local()) {
             printUnpublished(tasks);
         }

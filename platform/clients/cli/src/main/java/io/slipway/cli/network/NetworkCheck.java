@@ -46,7 +46,13 @@ final class NetworkCheck extends ApiCommand {
             terminal().json(check);
             return;
         }
-        terminal().line(from + (reaches ? " reaches " : " does not reach ") + to + ".");
+        terminal()
+                .line(from
+                        + (reaches ? " reaches " : " does not reach ")
+                        + to
+                        + (!reaches && check.get("routed").flag(false)
+                                ? " directly, but through its route at edge, which is open to all teams."
+                                : "."));
         Table table = new Table("TO", "NODE", "ADDRESS", "REACHED", "WHY");
         List<Json> ways = check.get("ways").items();
         ways.forEach(way -> table.row(

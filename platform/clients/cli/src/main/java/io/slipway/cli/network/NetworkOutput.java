@@ -66,7 +66,8 @@ final class NetworkOutput {
                 .toList();
         if (!fixes.isEmpty()) {
             terminal.line("The team that owns the service can allow that:");
-            fixes.forEach(fix -> terminal.line("  " + fix));
+            fixes.forEach(fix ->
+                    terminal.line("  " + fix + (fix.contains(" OUTSIDE") ? "  # for all teams and machines" : "")));
         }
     }
 }

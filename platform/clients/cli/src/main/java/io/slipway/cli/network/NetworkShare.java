@@ -1,6 +1,5 @@
 package io.slipway.cli.network;
 
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
@@ -36,10 +35,10 @@ final class NetworkShare extends ApiCommand {
             names = "--port",
             split = ",",
             paramLabel = "PORT",
-            description = "Only these ports, by name or number, in place of earlier ones. Default: all.")
+            description = "Only these ports, by name or number, beside those named earlier. Default: all.")
     private List<String> ports = new ArrayList<>();
 
-    @Option(names = "--remove", description = "End the share, and its connections.")
+    @Option(names = "--remove", description = "End the share, or that of these ports, and its connections.")
     private boolean remove;
 
     NetworkShare(Context context) {
@@ -48,12 +47,9 @@ final class NetworkShare extends ApiCommand {
 
     @Override
     protected void run() {
-        if (remove && !ports.isEmpty()) {
-            throw CommandException.usage(
-                    "--remove ends the whole share; to keep some ports, share those again without it.");
-        }
+
         Json status = remove
-                ? client().network().unshare(path, with)
+                ? client().network().unshare(path, with, ports)
                 : client().network().share(path, with, ports);
         NetworkOutput.warnings(status, terminal());
         if (json()) {

@@ -127,6 +127,13 @@ record Networking(
         }
         Json mapping = mapping(inside, protocol, port);
         NodePorts node = new NodePorts(service, draft, target, notes);
+        if (outside == 0 && !target.isLocal() && target.isConfined() && needs.allPorts()) {
+            notes.add(
+                    port,
+                    "while teams are closed, its free port is only for this team; publish it as 'PORT:" + inside
+                            + "', or run 'slipway network share " + service.id() + " --with OUTSIDE --port " + inside
+                            + "'");
+        }
         if (outside == 0 || isPublishedTwice(port, outside)) {
             draft.add(MAPPINGS, mapping, port);
         } else if (target.isLocal()) {

@@ -23,6 +23,7 @@ class NetworkingTest {
     private Notes notes = new Notes();
     private List<Json> present = List.of();
     private boolean local;
+    private boolean confined;
 
     /** Each call is the next deployment of the project. */
     private Translation deploy(boolean allPorts, String services) {
@@ -30,7 +31,7 @@ class NetworkingTest {
         SourceText text = new SourceText("c.yaml", "services:\n" + services.indent(2) + "volumes: {data: }");
         Translation translation = Translation.of(
                 Project.read(new Project.Sources(List.of(text), folder, List.of(), Map.of(), List.of()), notes),
-                new Cluster(local, false, present, GroupVolumes.NONE, allPorts),
+                new Cluster(local, confined, present, GroupVolumes.NONE, allPorts),
                 notes);
         present = translation.group().get("apps").items();
         return translation;
@@ -41,6 +42,14 @@ class NetworkingTest {
                 .group()
                 .toString()
                 .replace("\"", "");
+    }
+
+    @Test
+    void aTeamLearnsThatAFreePortIsNotOpenToOthers() {
+        confined = true;
+        deploy(true, "a: {image: nginx, mem_limit: 64m, ports: ['81']}");
+
+        assertThat(notes.lines()).singleElement().asString().contains("only for this team", "--with OUTSIDE --port 81");
     }
 
     @Test

@@ -73,7 +73,8 @@ export const Page = () => html`
     ${(may.operate() || may.own()) && html`
       <${Action} label="Add a receiver" confirm="Add" kind="primary" done="Added the receiver."
         run=${values => send('PUT', path(values.name), fields(values))}>
-        <${Input} name="name" label="Name" required help=${may.operate() ? undefined : "It begins with the team's name, as in shop-chat."} />
+        <${Input} name="name" label="Name" required
+          help=${may.operate() ? undefined : "It begins with the team's name, as in shop-chat."} />
         <${Input} name="type" label="Type" options=${['webhook', 'slack', 'alertmanager', 'heartbeat']} />
         <${Fields} />
       <//>`}

@@ -94,7 +94,8 @@ function Members({ team }) {
 
 const Token = ({ of }) => html`
   <div class="row">
-    <span>${of.name}<small>Last used: ${of.used ? html`<${Time} at=${of.used} />` : 'never'}. Ends: <${Time} at=${of.expires} /></small></span>
+    <span>${of.name}<small>Last used: ${of.used ? html`<${Time} at=${of.used} />` : 'never'}.
+      ${' '}Ends: <${Time} at=${of.expires} /></small></span>
     <${Action} label="Revoke" title="Revoke ${of.name}" kind="small danger" done="Revoked ${of.name}."
       run=${() => send('DELETE', `${TOKENS}/${of.id}`)}><p>The programs that use it lose their access at once.</p><//>
   </div>`;
@@ -145,7 +146,8 @@ function Settings({ team }) {
   return html`
     <${Action} label="Change settings" confirm="Save" run=${save} done="Saved.">
       <${Input} name="pool" label="Pool" value=${team.pool?.name} help="A value of the nodes' attribute pool. Empty for none." />
-      <${Input} name="exclusive" type="checkbox" value="yes" defaultChecked=${team.pool?.exclusive} label="Keep these nodes for their teams" />
+      <${Input} name="exclusive" type="checkbox" value="yes" defaultChecked=${team.pool?.exclusive}
+        label="Keep these nodes for their teams" />
       <${Input} name="counts" type="checkbox" value="yes" defaultChecked=${team.countsDisk} label="Count what volumes really hold" />
       <${Input} name="hosts" label="Hosts for receivers" value=${team.receiverHosts.join(', ')} help="Owners may send alerts there." />
     <//>`;

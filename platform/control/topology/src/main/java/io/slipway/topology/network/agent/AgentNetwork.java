@@ -397,6 +397,13 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                         .orElse("switched off"));
     }
 
+    /** Returns whether the leader asks before it moves a working tunnel into WireGuard. */
+    boolean beginsWireguard(NodeReport.Question question) {
+        return question.settings().wireguard()
+                && plan().peer(host).isPresent()
+                && !plan().settings().wireguard();
+    }
+
     /** Returns its report, with what its probes have found. Blocks. */
     NodeReport report(NodeReport.Question question, Map<String, String> silent, List<String> further)
             throws IOException {
@@ -406,6 +413,7 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                     .join();
         }
         Machine.Facts facts = machine.facts(question.settings(), question.address());
+        Optional<String> trial = beginsWireguard(question) ? machine.obstacleToWireguard() : Optional.empty();
         return new NodeReport(
                 recovered ? applied : "",
                 machine.publicKey(),
@@ -414,7 +422,9 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
                 (int) residents.all().stream()
                         .filter(task -> lease(task.id()).isPresent())
                         .count(),
-                Stream.concat(facts.obstacles().stream(), further.stream()).toList(),
+                Stream.of(facts.obstacles().stream(), further.stream(), trial.stream())
+                        .flatMap(some -> some)
+                        .toList(),
                 Stream.concat(
                                 Stream.of(failure)
                                         .filter(why -> !why.isEmpty()

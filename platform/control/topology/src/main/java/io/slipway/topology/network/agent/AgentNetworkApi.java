@@ -55,7 +55,12 @@ public record AgentNetworkApi(AgentNetwork network, boolean kernelVips, HttpHand
                 .limit(PROBES_MAX)
                 .flatMap(host -> plan.peer(host).stream())
                 .forEach(peer -> probes.put(
-                        peer.host(), CompletableFuture.supplyAsync(() -> Probes.peer(peer, plan.settings()), THREADS)));
+                        peer.host(),
+                        CompletableFuture.supplyAsync(
+                                () -> network.beginsWireguard(question)
+                                        ? Probes.wireguardPort(peer)
+                                        : Probes.peer(peer, plan.settings()),
+                                THREADS)));
         for (String server : question.servers().stream().limit(PROBES_MAX).toList()) {
             String[] parts = server.split(":", 2);
             if (parts.length == 2

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -76,6 +77,18 @@ record Machine(Programs programs, Path keyFile) {
                 .forEach(route -> obstacles.add("its route to " + route.group(1) + " on " + route.group(2)
                         + " overlaps the range " + settings.range() + "; choose another one with --range"));
         return new Facts(mtu, obstacles);
+    }
+
+    /** Tries WireGuard on a device that nothing uses, and returns why it does not work. */
+    Optional<String> obstacleToWireguard() {
+        try {
+            shell(
+                    "set -e\n" + Devices.addWireguard("$2") + "\nip link delete $2",
+                    "slipwg" + ProcessHandle.current().pid());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("WireGuard does not start: " + e.getMessage());
+        }
     }
 
     /** Returns the public key, and creates both keys at the first call. */

@@ -23,11 +23,12 @@ final class Probes {
 
     /** Sends a packet of the full size through the tunnel. */
     static Optional<String> peer(Peer peer, NetworkSettings settings) {
-        if (IntStream.range(0, ATTEMPTS).anyMatch(any -> arrives(peer, settings.innerMtu() - HEADER_BYTES))) {
+        InetSocketAddress place = new InetSocketAddress(peer.tunnel(), Devices.PROBE_PORT);
+        if (IntStream.range(0, ATTEMPTS).anyMatch(any -> arrives(place, settings.innerMtu() - HEADER_BYTES))) {
             return Optional.empty();
         }
         return Optional.of(
-                arrives(peer, 1)
+                arrives(place, 1)
                         ? "packets of " + settings.mtu() + " bytes do not reach " + peer.host()
                                 + ", but small ones do; lower the size with 'slipway network on --mtu'"
                         : "the tunnel to " + peer.host() + " carries no packets; open UDP port " + Devices.VXLAN_PORT
@@ -35,9 +36,18 @@ final class Probes {
                                 + " between the agents");
     }
 
-    private static boolean arrives(Peer peer, int bytes) {
+    /** While nothing listens at the port, a host answers with an error unless a firewall is in between. */
+    static Optional<String> wireguardPort(Peer peer) {
+        InetSocketAddress place = new InetSocketAddress(peer.address(), Devices.WIREGUARD_PORT);
+        return IntStream.range(0, ATTEMPTS).anyMatch(any -> arrives(place, 1))
+                ? Optional.empty()
+                : Optional.of(peer.host() + " does not answer; open UDP port " + Devices.WIREGUARD_PORT
+                        + " between the agents");
+    }
+
+    private static boolean arrives(InetSocketAddress place, int bytes) {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(peer.tunnel(), Devices.PROBE_PORT));
+            socket.connect(place);
             socket.setSoTimeout(PATIENCE_MS);
             socket.send(new DatagramPacket(new byte[bytes], bytes));
             socket.receive(new DatagramPacket(new byte[1], 1));

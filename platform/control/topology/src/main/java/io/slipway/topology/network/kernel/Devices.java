@@ -103,6 +103,17 @@ public final class Devices {
         return devices.script;
     }
 
+    /** Returns the command that creates a device of WireGuard. A pipe for its errors would stay open in the daemon. */
+    public static String addWireguard(String name) {
+        return """
+            ip link add %1$s type wireguard 2>/dev/null || (
+              program=$(command -v wireguard-go || command -v wireguard) ||
+                { echo 'its kernel has no WireGuard; install wireguard-go' >&2; exit 1; }
+              errors=$(mktemp); trap 'rm -f "$errors"' EXIT
+              setsid -w "$program" %1$s </dev/null >"$errors" 2>&1 || { tail -n 1 "$errors" >&2; exit 1; }
+            )""".formatted(name);
+    }
+
     private static String bit(int mark) {
         return Marks.hex(mark) + "/" + Marks.hex(mark);
     }
@@ -196,10 +207,7 @@ public final class Devices {
         }
         unless("^unreachable default table 4798", "ip route replace unreachable default table 4798 metric 1");
         rule(WIREGUARD_PORT, Marks.WRAPPED);
-        unless(
-                ": slipwg: ",
-                "ip link add slipwg type wireguard 2>/dev/null || setsid -w \"$(command -v"
-                        + " wireguard-go || command -v wireguard)\" slipwg </dev/null >/dev/null 2>&1");
+        unless(": slipwg: ", addWireguard(WIREGUARD));
         List<String> peers = differences(
                 KEY,
                 site.others().stream().map(peer -> peer.key() + "\t" + peer.address() + "/32"),

@@ -48,8 +48,12 @@ final class Explanations {
      */
     record NetworkWay(String to, String node, int port, String address, boolean reaches, String reason, String fix) {}
 
-    /** The verdicts. It reaches the target if it reaches a port of each task. */
-    record NetworkCheck(String from, String to, boolean reaches, List<NetworkWay> ways) {}
+    /**
+     * The verdicts. It reaches the target if it reaches a port of each task.
+     *
+     * @param routed whether a load balancer has a route to one of the ports, which is for all clients
+     */
+    record NetworkCheck(String from, String to, boolean reaches, boolean routed, List<NetworkWay> ways) {}
 
     /** Connections that were refused, or would be. */
     record NetworkRefusal(
@@ -149,6 +153,9 @@ final class Explanations {
                 from,
                 to,
                 ways.stream().allMatch(ofTask -> ofTask.stream().anyMatch(NetworkWay::reaches)),
+                servers.stream()
+                        .flatMap(server -> ports(server, target[1]).stream())
+                        .anyMatch(Tenant.Port::routed),
                 ways.stream().flatMap(List::stream).toList());
     }
 
@@ -224,7 +231,8 @@ final class Explanations {
                 plan.settings().teams() == TeamMode.CLOSED && plan.peer(node).isPresent();
         String refusal = tenant.isOnHost() && port.host() == 0
                 ? "its team is closed, and only a port that its definition declares can be shared"
-                : "its team is closed, and has not shared the port with " + plan.guestName(sender);
+                : "its team is closed, and has not shared the port with " + plan.guestName(sender)
+                        + (port.routed() ? "; but its route at edge is open to all" : "");
         return new NetworkWay(
                 tenant.path(),
                 node,
@@ -232,7 +240,7 @@ final class Explanations {
                 address,
                 allowed.isPresent() || !filtered,
                 allowed.orElse(filtered ? refusal : "teams are not closed; if they were, it would be refused"),
-                allowed.isPresent() || (tenant.isOnHost() && port.host() == 0) ? "" : fix(tenant.path(), sender));
+                allowed.isPresent() || (tenant.isOnHost() && port.host() == 0) ? "" : fix(tenant, port, sender));
     }
 
     /** Returns the agents with tasks at a path. */
@@ -261,8 +269,15 @@ final class Explanations {
                         .toList();
     }
 
-    private String fix(String path, int sender) {
-        return "slipway network share " + path + " --with " + plan.guestName(sender);
+    /** The number of a host port changes with each task, so a share needs its name. */
+    private String fix(Tenant server, Tenant.Port port, int sender) {
+        Optional<String> lasting = !server.isOnHost()
+                        && port.inside() != port.host()
+                        && (port.host() > 0 || server.ports().stream().allMatch(one -> one.host() == 0))
+                ? Optional.of(String.valueOf(port.inside()))
+                : port.names().stream().filter(name -> !name.isEmpty()).sorted().findFirst();
+        return "slipway network share " + server.path() + " --with " + plan.guestName(sender)
+                + lasting.map(word -> " --port " + word).orElse("");
     }
 
     /** Returns what agents have noted, without what has been allowed or removed since. The latest come first. */
@@ -327,7 +342,8 @@ final class Explanations {
                         .map(task -> task.agent().hostname())
                         .orElse(noted.host()),
                 one.last(),
-                server.map(task -> fix(task.tenant().path(), one.sender())).orElse("")));
+                server.map(task -> fix(task.tenant(), ports(task, number).get(0), one.sender()))
+                        .orElse("")));
     }
 
     /** A task that has replaced the one with that host port has other numbers, so then all of its ports count. */

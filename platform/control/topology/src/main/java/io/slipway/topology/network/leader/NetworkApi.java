@@ -237,9 +237,10 @@ public final class NetworkApi {
     /** Waits for the agents with tasks at that path, so the share is in effect when the answer comes. */
     private NetworkStatus share(String path, HttpRequest request) {
         ShareChange change = body(request, ShareChange.class);
+        List<String> warnings = new ArrayList<>(change.narrowed(path, network.shares()));
         network.change(state -> change.applyTo(state, path, network.plan())).join();
         Explanations now = new Explanations(survey, Sight.ALL);
-        List<String> warnings = new ArrayList<>(change.remove() ? List.of() : now.misses(path, change.ports()));
+        warnings.addAll(change.remove() ? List.of() : now.misses(path, change.ports()));
         warnings.addAll(network.peers().isEmpty() ? List.of() : survey.awaitPlan(now.agentsOf(path)));
         return status(request, warnings);
     }

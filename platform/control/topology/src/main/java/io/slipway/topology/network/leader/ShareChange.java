@@ -7,7 +7,9 @@ import io.slipway.topology.network.plan.Share;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Shares a path, or ends that.
@@ -20,7 +22,7 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
     private static final int PORTS_MAX = 32;
 
     /**
-     * Returns the state after it. A share replaces an earlier one of that path with that name.
+     * Returns the state after it. Ports are added to or taken from those of an earlier share.
      *
      * @throws ApiError if it is refused
      */
@@ -31,11 +33,8 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
                         path + " belongs to no team, so it is open to all; 'slipway team list' shows the teams"));
         if (with.isEmpty() || !path.matches("(/[a-z0-9][a-z0-9.-]{0,99}){1,20}")) {
             throw ApiError.unprocessable("expected a path such as /bank/db, and at least one team to share it with");
-        } else if (ports.size() > PORTS_MAX
-                || !ports.stream().allMatch(ShareChange::isPort)
-                || (remove && !ports.isEmpty())) {
-            throw ApiError.unprocessable("ports " + ports + ": expected up to " + PORTS_MAX
-                    + " names or numbers from 1 to 65535, and none to end a share");
+        } else if (!ports.stream().allMatch(ShareChange::isPort)) {
+            throw ApiError.unprocessable("ports " + ports + ": expected names, or numbers from 1 to 65535");
         }
         Map<String, Share> shares = new TreeMap<>(state.shares());
         for (String name : with) {
@@ -52,8 +51,14 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
             if (!AppWishes.isAlive(share, plan)) {
                 throw ApiError.unprocessable("there is no team '" + name
                         + "'; expected a team, the top-level name of a package such as jenkins, ALL or OUTSIDE");
-            } else if (!remove) {
-                shares.put(share.key(), share);
+            }
+            List<String> left = portsAfter(
+                    share,
+                    Optional.ofNullable(shares.get(share.key()))
+                            .map(Share::ports)
+                            .orElse(List.of()));
+            if (!remove || !left.isEmpty()) {
+                shares.put(share.key(), new Share(path, owner.id(), name, share.guest(), left, false));
             } else if (shares.remove(share.key()) == null) {
                 refuseIfKept(share, shares.values());
             }
@@ -67,6 +72,34 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
                     + " shares; share a group in place of its apps");
         }
         return state.withShares(shares.values().stream());
+    }
+
+    private List<String> portsAfter(Share share, List<String> before) {
+        if (remove && !before.containsAll(ports)) {
+            throw new ApiError(
+                    409,
+                    "no share of " + share.path() + " with " + share.with() + " lists the ports " + ports
+                            + "; 'slipway network status' shows the shares");
+        }
+        List<String> after = ports.isEmpty()
+                ? ports
+                : Stream.concat(before.stream(), ports.stream())
+                        .distinct()
+                        .filter(port -> !remove || !ports.contains(port))
+                        .toList();
+        if (after.size() > PORTS_MAX) {
+            throw ApiError.unprocessable("a share can list " + PORTS_MAX + " ports; share all of them");
+        }
+        return after;
+    }
+
+    /** Returns a warning for each share of all ports that this one limits. */
+    List<String> narrowed(String path, Collection<Share> before) {
+        return before.stream()
+                .filter(share -> !ports.isEmpty() && share.ports().isEmpty() && !share.byLabel())
+                .filter(share -> share.path().equals(path) && with.contains(share.with()))
+                .map(share -> share.with() + " had all ports of " + path + ", and now has only these")
+                .toList();
     }
 
     private static boolean isPort(String word) {

@@ -85,13 +85,20 @@ record Switches(Survey survey, ClusterNetwork network) {
     /** The tunnel is set up and tried before any container depends on it. */
     private void connect(NetworkChange change, NetworkSettings before, List<AgentInfo> agents) {
         boolean fresh = network.peers().isEmpty();
-        List<Survey.Answer> answers = survey.ask(agents, change.applyTo(before, before.mtu()), false, false);
+        NetworkSettings asked = change.applyTo(before, before.mtu());
+        boolean encrypts = !fresh && asked.wireguard() && !before.wireguard() && !change.force();
+        List<Survey.Answer> answers = survey.ask(agents, asked, encrypts, false);
         refuseIfAny(
                 "nothing was changed, because these agents cannot have this network",
                 answers.stream()
                         .filter(one -> !change.force() || one.report().isPresent() || one.unable())
                         .flatMap(one -> one.obstacles().stream().map(why -> one.host() + ": " + why))
                         .toList());
+        if (encrypts) {
+            refuseIfAny(
+                    "nothing was changed, because WireGuard would carry no packets; --force skips this check",
+                    problems(answers));
+        }
         int least = answers.stream()
                 .flatMap(one -> one.report().stream())
                 .mapToInt(NodeReport::mtu)
@@ -121,11 +128,13 @@ record Switches(Survey survey, ClusterNetwork network) {
 
     private List<String> faults(List<AgentInfo> agents) {
         List<String> lagging = survey.awaitPlan(agents);
-        return !lagging.isEmpty()
-                ? lagging
-                : survey.problems(survey.ask(agents, network.settings(), true, false)).entrySet().stream()
-                        .flatMap(node -> node.getValue().stream().map(why -> node.getKey() + ": " + why))
-                        .toList();
+        return !lagging.isEmpty() ? lagging : problems(survey.ask(agents, network.settings(), true, false));
+    }
+
+    private List<String> problems(List<Survey.Answer> answers) {
+        return survey.problems(answers).entrySet().stream()
+                .flatMap(node -> node.getValue().stream().map(why -> node.getKey() + ": " + why))
+                .toList();
     }
 
     private static void refuseIf(boolean refused, String why) {

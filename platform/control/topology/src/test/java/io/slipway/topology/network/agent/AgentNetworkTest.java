@@ -395,6 +395,12 @@ class AgentNetworkTest {
         apply(TeamMode.CLOSED);
         Callable<Boolean> open = lab.hold(client.place(), own.undeclared());
         assertThat(open.call()).isTrue();
+        Machine machine = new Machine(nodes.get(0).place(), folder.resolve("key"));
+        assertThat(machine.obstacleToWireguard()).isEmpty();
+        assertThat(new Machine(nodes.get(0).place().as(SHOP.uid()), folder.resolve("key"))
+                        .obstacleToWireguard()
+                        .orElseThrow())
+                .contains("TUN");
         wireguard = true;
         apply(TeamMode.CLOSED);
         nodes.get(1)

@@ -168,10 +168,12 @@ class NetworkApiTest implements Surroundings {
         assertThat(change(409, "{'teams':'report'}")).contains("slipway network on");
         change(200, "{'containers':true,'trusted':['192.0.2.0/24']}");
         silent = Map.of("10.0.0.2", "no packets");
-        assertThat(change(409, "{'wireguard':true}")).contains("taken back", "10.0.0.1: no packets");
+        assertThat(change(409, "{'mtu':1400}")).contains("taken back", "10.0.0.1: no packets");
+        assertThat(change(409, "{'wireguard':true}")).contains("nothing was changed", "10.0.0.1: no packets");
         assertThat(network.settings())
                 .matches(settings -> settings.containers()
                         && !settings.wireguard()
+                        && settings.mtu() == 1460
                         && settings.trusted().size() == 1);
         assertThat(change(409, "{'range':'10.100.0.0/16'}")).contains("is in use");
         confines = false;
@@ -215,6 +217,9 @@ class NetworkApiTest implements Surroundings {
         assertThat(whoReaches("/bank/web")).containsExactly("bank", "edge");
         assertThat(whoReaches("10.0.0.1:31002")).containsExactly("bank", "monitoring");
         assertThat(whoReaches("/bank/dns")).hasSize(5);
+        assertThat(call(200, "GET", "/check?from=shop&to=/bank/web", "")).contains("\"routed\":true");
+        assertThat(call(200, "GET", "/check?from=shop&to=/bank/db", ""))
+                .contains("\"routed\":false", "--with shop --port 5432");
         call(200, "POST", "/shares/bank/db", "{'with':['ALL']}");
         assertThat(whoReaches("/bank/db:5432")).containsExactly("bank", "shop", "edge", "monitoring");
         assertThat(whoReaches("/bank/db:7199")).containsExactly("bank");
@@ -225,6 +230,22 @@ class NetworkApiTest implements Surroundings {
         silent = Map.of("10.0.0.1:31000", "it does not answer");
         assertThat(call(200, "GET", "/check?from=shop&to=/bank/db", ""))
                 .contains("it is allowed, but it does not answer");
+    }
+
+    @Test
+    void portsAreSharedAndTakenBackOneByOne() {
+        call(200, "POST", "/shares/bank/db", "{'with':['shop'],'ports':['5432']}");
+        call(200, "POST", "/shares/bank/db", "{'with':['shop'],'ports':['9187']}");
+        assertThat(network.shares()).flatExtracting(Share::ports).containsExactly("5432", "9187");
+        call(409, "POST", "/shares/bank/db", "{'with':['shop'],'ports':['80'],'remove':true}");
+        call(200, "POST", "/shares/bank/db", "{'with':['shop'],'ports':['5432'],'remove':true}");
+        assertThat(network.shares()).flatExtracting(Share::ports).containsExactly("9187");
+        call(200, "POST", "/shares/bank/db", "{'with':['shop'],'ports':['9187'],'remove':true}");
+        assertThat(network.shares()).isEmpty();
+
+        call(200, "POST", "/shares/bank/db", "{'with':['shop']}");
+        assertThat(call(200, "POST", "/shares/bank/db", "{'with':['shop'],'ports':['5432']}"))
+                .contains("shop had all ports");
     }
 
     @Test
