@@ -29,6 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A developer of a team installs packages without naming them, and switches their logins on and off. */
+@LongTest(
+        seconds = 390,
+        guards = {"cassandra", "timeseries", "packages", "monitoring"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.CURL)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -67,9 +70,6 @@ class PackageLoginsSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 300,
-            guards = {"cassandra", "timeseries", "packages"})
     void thePipelineKeepsItsPointsWhileCassandraGetsAndLosesALogin() throws IOException {
         assertThat(ann.run("slipway package install kafka --set security.login=true"))
                 .contains("broker.bankkafka.l4lb");
@@ -137,9 +137,6 @@ class PackageLoginsSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 90,
-            guards = {"monitoring", "packages"})
     @Needs({Need.PROMETHEUS, Need.ALERTMANAGER})
     void monitoringKeepsItsSamplesAndAlertsWithALogin() throws IOException {
         String update = "slipway package update monitoring --wait --set security.login=";

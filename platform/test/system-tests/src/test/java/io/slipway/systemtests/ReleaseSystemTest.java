@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -370,9 +372,13 @@ class ReleaseSystemTest {
         return Slipway.await(
                 "the virtual IP " + name,
                 SOON,
-                () -> cluster.json("/net/v1/vips/table").findParents("address").stream()
-                        .filter(vip -> vip.get("name").asText().equals(name + ".marathon"))
-                        .map(vip -> vip.get("address").asText().replaceFirst("11", "127"))
+                () -> Pattern.compile("127(\\.[0-9]+){3}")
+                        .matcher(
+                                cluster.json("/mesos_dns/v1/resolve?name=" + name + ".marathon.l4lb.thisdcos.directory")
+                                        .path("answers")
+                                        .toString())
+                        .results()
+                        .map(MatchResult::group)
                         .findFirst()
                         .orElse(null));
     }

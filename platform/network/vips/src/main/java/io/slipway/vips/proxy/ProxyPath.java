@@ -57,7 +57,7 @@ public final class ProxyPath implements DataPath {
                 found.add(vip.key()
                         + " only leads to a task on this machine: a proxy would take the port that its tasks need");
             } else if (!vip.serving().isEmpty()) { // otherwise the system refuses clients at once
-                wanted.put(new Place(vip.key(), addresses.of(vip)), vip);
+                addresses.all(vip).forEach(address -> wanted.put(new Place(vip.key(), address), vip));
             }
         }
         List<Place> gone = ports.keySet().stream()
@@ -70,7 +70,9 @@ public final class ProxyPath implements DataPath {
             throw new UncheckedIOException(e);
         }
         wanted.keySet().removeAll(ports.keySet());
-        wanted.values().forEach(vip -> listen(vip).ifPresent(found::add));
+        wanted.forEach((place, vip) -> listen(place, vip)
+                .filter(any -> place.address().equals(addresses.of(vip)))
+                .ifPresent(found::add));
         return found;
     }
 
@@ -81,15 +83,15 @@ public final class ProxyPath implements DataPath {
     }
 
     /** Returns the problem, if there is one. */
-    private Optional<String> listen(Vip vip) {
+    private Optional<String> listen(Place place, Vip vip) {
         Rotation rotation = Objects.requireNonNull(rotations.get(vip.key()));
-        InetSocketAddress address = new InetSocketAddress(addresses.of(vip), vip.port());
+        InetSocketAddress address = new InetSocketAddress(place.address(), vip.port());
         try {
-            ports.put(new Place(vip.key(), addresses.of(vip)), open(vip, rotation, address));
+            ports.put(place, open(vip, rotation, address));
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(
-                    vip.key() + ": cannot listen at " + addresses.of(vip) + ":" + vip.port() + ": " + e.getMessage()
+                    vip.key() + ": cannot listen at " + place.address() + ":" + vip.port() + ": " + e.getMessage()
                             + "; a proxy needs an address of this machine and a port that is free and permitted");
         }
     }
