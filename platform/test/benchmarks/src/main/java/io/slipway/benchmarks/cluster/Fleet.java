@@ -1,5 +1,10 @@
 package io.slipway.benchmarks.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.slipway.http.HttpResponse;
+import io.slipway.http.jetty.HttpServer;
+import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.CheckResults;
@@ -27,9 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +62,7 @@ final class Fleet implements AutoCloseable {
     private final AtomicInteger ended = new AtomicInteger();
 
     private volatile boolean addresses;
+    private @Nullable HttpServer health;
 
     /** On the loop. */
     private final List<Agent> all = new ArrayList<>();
@@ -89,12 +99,23 @@ final class Fleet implements AutoCloseable {
         addresses = true;
     }
 
+    /** Answers at the agents' addresses, without which a real master gives them no tasks. Needs in-own-network. */
+    void answerHealthChecks(int agents) {
+        Set<String> hosts = IntStream.range(0, agents).mapToObj(Fleet::host).collect(Collectors.toSet());
+        health = HttpServer.start(
+                HttpServerConfig.on("0.0.0.0", 5051, hosts),
+                request -> CompletableFuture.completedFuture(HttpResponse.json(200, "{\"units\":[]}".getBytes(UTF_8))));
+    }
+
+    private static String host(int number) {
+        return "10.0." + number / 250 + "." + number % 250;
+    }
+
     /** Starts agents. */
     void start(int agents, String resources) {
         Resources each = Resources.parse(resources);
         for (int i = 0; i < agents; i++) {
-            Agent agent = new Agent(
-                    new AgentInfo(null, "10.0." + i / 250 + "." + i % 250, 5051, each, Attributes.NONE, Build.VERSION));
+            Agent agent = new Agent(new AgentInfo(null, host(i), 5051, each, Attributes.NONE, Build.VERSION));
             loop.execute(() -> all.add(agent));
             loop.execute(agent::open);
         }
@@ -128,6 +149,9 @@ final class Fleet implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        if (health != null) {
+            health.close();
+        }
     }
 
     /** A simulated agent. Runs on the fleet's loop. */

@@ -82,7 +82,7 @@ public final class NetworkChanges {
     /** Runs it. Arguments: {@code [--json] [agents (500)] [rounds (40)] [apps (1000)]}. */
     public static void main(String[] arguments) throws IOException {
         Arguments given = Arguments.of(arguments, 500, 40, 1000);
-        Programs.SYSTEM.run("", "ip", "link", "set", "lo", "up");
+
         Path folder = Files.createTempDirectory("slipway-network");
         try (Closers closers = new Closers()) {
             NetworkChanges benchmark = new NetworkChanges(closers, folder, given);
@@ -103,6 +103,7 @@ public final class NetworkChanges {
         fleet.reaches(new HttpAgentGateway(
                 List.of(url), Optional.of(TOKEN), any -> master, sessions, Ids.secure(), Optional.empty()));
         fleet.giveAddresses();
+        fleet.answerHealthChecks(agents);
         fleet.start(agents, "cpus:100;mem:100000");
         Waiting.until("all agents are in", () -> fleet.registered() == agents);
         Rotation.call(

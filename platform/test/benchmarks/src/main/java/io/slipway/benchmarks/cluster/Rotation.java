@@ -77,6 +77,7 @@ public final class Rotation {
             BearerToken token = new BearerToken(TOKEN);
             fleet.reaches(new HttpAgentGateway(
                     List.of(url), Optional.of(token), any -> master, sessions, Ids.secure(), Optional.empty()));
+            fleet.answerHealthChecks(agents);
             fleet.start(agents, "cpus:1000;mem:1000000;ports:[20000-40000]");
             Waiting.until("all agents are in", () -> fleet.registered() == agents);
             List<JsonNode> tasks = deploy(master, fleet, given.number(2), Math.min(INSTANCES, agents));
