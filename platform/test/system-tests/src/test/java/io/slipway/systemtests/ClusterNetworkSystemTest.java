@@ -62,17 +62,7 @@ class ClusterNetworkSystemTest {
             for (String from : AGENTS) {
                 for (String to : AGENTS) {
                     awaitAnswer(from, from, to, to);
-                    assertThat(engines.get(from)
-                                    .docker(
-                                            "exec",
-                                            container(from, from),
-                                            "busybox",
-                                            "nslookup",
-                                            "-type=a",
-                                            to + ".",
-                                            "127.0.0.11"))
-                            .as("the answer for nginx with 'resolver 127.0.0.11'")
-                            .contains("Address: 11.");
+                    theEnginesNameServerAnswers(from, to);
                     awaitAnswer(from, from, to + ".shop.test.", to); // the last dot leaves out the search domains
                     awaitAnswer(from, from, to + "-shop.marathon.autoip.dcos.thisdcos.directory", to);
                     awaitAnswer(from, from, to + ".marathon.l4lb.thisdcos.directory:90", to);
@@ -101,6 +91,20 @@ class ClusterNetworkSystemTest {
                     () -> !Commands.run(network.host("old").inside(List.of("ip", "link")), "")
                             .contains("slipvx"));
         }
+    }
+
+    private void theEnginesNameServerAnswers(String from, String to) {
+        assertThat(engines.get(from)
+                        .docker(
+                                "exec",
+                                container(from, from),
+                                "busybox",
+                                "nslookup",
+                                "-type=a",
+                                to + ".",
+                                "127.0.0.11"))
+                .as("the answer for nginx with 'resolver 127.0.0.11'")
+                .contains("Address: 11.");
     }
 
     private void itIsOnlySwitchedOnIfItWorks() {
