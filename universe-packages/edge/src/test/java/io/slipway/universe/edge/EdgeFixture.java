@@ -9,9 +9,11 @@ import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.route.App;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -138,5 +140,39 @@ abstract class EdgeFixture {
                 .get("routes")
                 .items()
                 .get(0);
+    }
+
+    static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String head(Socket socket) throws IOException {
+        StringBuilder head = new StringBuilder();
+        while (!head.toString().endsWith("\r\n\r\n")) {
+            int next = socket.getInputStream().read();
+            if (next < 0) {
+                throw new EOFException(head.toString());
+            }
+            head.append((char) next);
+        }
+        return head.toString();
+    }
+
+    static Socket acceptRequest(ServerSocket server) throws IOException {
+        while (true) {
+            Socket socket = server.accept();
+            try {
+                head(socket);
+                return socket;
+            } catch (IOException e) {
+                socket.close(); // a check of HAProxy
+            }
+        }
+    }
+
+    List<String> states() throws IOException {
+        return status().get("backends").items().stream()
+                .map(one -> one.get("state").text(""))
+                .toList();
     }
 }
