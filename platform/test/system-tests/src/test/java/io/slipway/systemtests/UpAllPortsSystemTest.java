@@ -81,7 +81,7 @@ class UpAllPortsSystemTest {
                 "/shop/ml",
                 version,
                 "'env':{'VERSION':'" + version
-                        + "'},'labels':{'SLIPWAY_SHORT_NAMES':'ml,api.shop.test','SLIPWAY_DRAIN_TIMEOUT':'600'},"
+                        + "'},'labels':{'SLIPWAY_ALL_PORTS':'true','SLIPWAY_SHORT_NAMES':'ml,api.shop.test','SLIPWAY_DRAIN_TIMEOUT':'600'},"
                         + "'healthChecks':[{'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':2,'timeoutSeconds':20,'maxConsecutiveFailures':0,"
                         + "'command':{'value':'test ! -e /ill'}}],'cmd':'echo $VERSION >/www/index.html; httpd -p 3003 -h /www; busybox nc -ll -p 7 -e cat & "
                         + piped(SERVER, "python3.11") + "'");
@@ -117,7 +117,17 @@ class UpAllPortsSystemTest {
                 reaches(url, "first");
             }
             reaches("ml:3004", "Connection refused");
-            assertThat(laptop.get("/net/v1/vips")).isEqualTo("[]");
+            laptop.send(
+                    "POST",
+                    "/v2/apps",
+                    app(
+                            "/shop/ill",
+                            "ill",
+                            "'cmd':'echo waiting >/www/index.html; httpd -f -p 3003 -h /www',"
+                                    + "'healthChecks':[{'protocol':'COMMAND','maxConsecutiveFailures':0,'command':{'value':'false'}}]"));
+            reaches("ill:3003", "waiting");
+            assertThat(laptop.get("/net/v1/vips")).doesNotContain("ill.shop", "client.shop");
+            laptop.send("DELETE", "/v2/apps/shop/ill?force=true", "");
             assertThat(client("cat /etc/resolv.conf")).contains("ndots:3");
             laptop.in("first", "touch /ill");
             reaches("ml:3003", "Connection refused");

@@ -87,7 +87,12 @@ final class Claims {
                                     task.owner(),
                                     domains.computeIfAbsent(task.app(), Claims::groupDomain),
                                     name,
-                                    new Backend(task.id(), container.address(), 0, state, weight)))));
+                                    new Backend(
+                                            task.id(),
+                                            container.address(),
+                                            0,
+                                            reach.stateOf(task, state, apps),
+                                            weight)))));
         }
         claiming.forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
         claims.addAll(domains.isEmpty() ? List.of() : ContainerReach.forOtherVersions(claims));
