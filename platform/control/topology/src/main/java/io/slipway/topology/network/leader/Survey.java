@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * @param routes finds the API of an agent by its id
  */
 record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<HttpHandler>>> routes, Clock clock) {
+    /** Ends the line about an agent that is slow, but has found no fault. */
+    static final String BUSY = "it has not applied the change yet";
+
     private static final long ANSWER_SECONDS = 8;
     private static final Duration APPLY_LIMIT = Duration.ofSeconds(10);
     /** Each agent tries so many of the following ones, which finds a closed firewall on any host. */
@@ -147,7 +150,7 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
                                             answer.report()
                                                     .map(report -> report.faults().stream()
                                                             .findFirst()
-                                                            .orElse("it has not applied the change yet"))
+                                                            .orElse(BUSY))
                                                     .orElse(answer.failure()));
                                 }
                                 if (isCurrent(answer) || answer.report().isEmpty()) {

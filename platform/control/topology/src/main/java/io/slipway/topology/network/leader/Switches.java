@@ -120,6 +120,14 @@ record Switches(Survey survey, ClusterNetwork network) {
                 .join();
         List<String> faults = faults(agents);
         if (!faults.isEmpty() && !change.force()) {
+            if (!before.containers()
+                    && faults.stream().allMatch(fault -> fault.endsWith(Survey.BUSY))
+                    && answers.stream()
+                            .flatMap(one -> one.report().stream())
+                            .allMatch(report -> report.containers() == 0)) {
+                // Nothing uses the tunnel. If it were taken back, a slow agent would begin anew at each attempt.
+                refuseIfAny("the network is still off, because agents are setting it up; repeat the command", faults);
+            }
             network.change(state -> fresh ? state.with(before).withPeers(Stream.empty()) : state.with(before))
                     .join();
             refuseIfAny("the change was taken back, because the network does not work with it", faults);

@@ -68,6 +68,7 @@ class NetworkApiTest implements Surroundings {
     private volatile List<NodeReport.Refusal> refusals = List.of();
     private volatile boolean confines = true;
     private volatile int containers;
+    private volatile boolean slow;
     private MemoryLog log;
     private ClusterNetwork network;
     private Started api;
@@ -99,7 +100,7 @@ class NetworkApiTest implements Surroundings {
         return HttpResponse.json(
                 200,
                 NetworkPlan.JSON.bytes(new NodeReport(
-                        network.version(),
+                        slow ? "" : network.version(),
                         "A".repeat(43) + "=",
                         Optional.of(Cidr.parse("10.200.9.0/24")).filter(any -> id.equals("S4")),
                         first ? 9000 : 1460,
@@ -157,6 +158,16 @@ class NetworkApiTest implements Surroundings {
         log.close();
         start();
         assertThat(network.plan()).isEqualTo(before);
+    }
+
+    @Test
+    void aSlowAgentKeepsWhatItHasSetUpForTheNextAttempt() {
+        slow = true;
+        assertThat(change(409, "{'containers':true}")).contains("repeat the command");
+        assertThat(network.settings().containers()).isFalse();
+        assertThat(network.peers()).hasSize(2);
+        slow = false;
+        assertThat(change(200, "{'containers':true}")).contains("\"mtu\":1460");
     }
 
     @Test
