@@ -52,9 +52,6 @@ public final class DockerContainerizer implements Containerizer {
     private static final Duration CLEANUP_PERIOD = Duration.ofMinutes(1);
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(20);
 
-    /** With more at a time an engine is no faster, and its requests time out. */
-    private static final int LAUNCHES_AT_ONCE = 4;
-
     private final DockerSettings settings;
     private final EventLoop loop;
     private final Containerizer processes;
@@ -70,7 +67,7 @@ public final class DockerContainerizer implements Containerizer {
     private final Optional<ContainerWeights> weights;
     private final boolean canIdle;
     private final OpenFiles openFiles = OpenFiles.ofThisProcess();
-    private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
+    private final LaunchGate launches;
     private final Semaphore cleanups = new Semaphore(1);
 
     /** From before the engine is asked for a container until it is removed. Others of this agent are orphans. */
@@ -94,6 +91,7 @@ public final class DockerContainerizer implements Containerizer {
             throws IOException {
         this.settings = settings;
         this.loop = loop;
+        this.launches = new LaunchGate(loop.clock());
         this.processes = processes;
         this.outputs = outputs;
         this.engine = new Engine(settings.socket());
@@ -143,8 +141,7 @@ public final class DockerContainerizer implements Containerizer {
     private CompletableFuture<Container> start(ContainerSpec spec, boolean again) {
         CompletableFuture<Container> launched = new CompletableFuture<>();
         wanted.add(spec.id());
-        engine.run(() -> {
-            launches.acquireUninterruptibly();
+        engine.run(() -> launches.run(() -> {
             try {
                 if (again) {
                     engine.remove(ContainerRequest.name(spec.id())); // an engine that was away may still have it
@@ -157,10 +154,8 @@ public final class DockerContainerizer implements Containerizer {
                 boolean forUsers = e instanceof EngineException || e instanceof IllegalArgumentException;
                 launched.completeExceptionally(
                         new LaunchException("cannot start the container: " + (forUsers ? e.getMessage() : e), e));
-            } finally {
-                launches.release();
             }
-        });
+        }));
         return launched;
     }
 
