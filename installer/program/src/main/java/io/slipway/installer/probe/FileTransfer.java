@@ -40,7 +40,12 @@ public final class FileTransfer {
                     Path.of(words[2]),
                     List.of(words).subList(3, words.length));
         } else if (words.length == 3 && words[0].equals("fetch")) {
-            fetch(token(), words[1], Integer.parseInt(words[2]));
+            try {
+                fetch(token(), words[1], Integer.parseInt(words[2]));
+            } catch (IOException e) {
+                System.err.println("cannot read from " + words[1] + ":" + words[2] + ": " + e.getMessage());
+                System.exit(1);
+            }
         } else {
             System.err.println("file-transfer: usage error");
             System.exit(2);
