@@ -15,6 +15,7 @@ class UnloggedRequestsTest {
                 RequestRoutes.isProtocol(Components.PATHS, HttpRequest.of("POST", path, Headers.NONE, new byte[0]));
         assertThat(unlogged)
                 .accepts("/net/v1/traffic/balancer", "/net/v1/traffic/node", "/slipway/v1/logs", "/logs/search")
+                .accepts("/net/v1/network/node", "/volumes/list")
                 .rejects("/v2/apps", "/v1/jobs");
     }
 }
