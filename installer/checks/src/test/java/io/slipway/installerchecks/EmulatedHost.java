@@ -60,6 +60,6 @@ final class EmulatedHost extends TestHost {
 
     @Override
     void powerOn() {
-        emulator("power_on $host 3072; until is_up $host; do sleep 5; done", "");
+        emulator("power_on $host 3072 2; until is_up $host; do sleep 5; done", "");
     }
 }

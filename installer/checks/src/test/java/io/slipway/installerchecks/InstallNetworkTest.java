@@ -88,7 +88,7 @@ class InstallNetworkTest {
     }
 
     @Test
-    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void onlyItsOwnTeamReachesATask() throws IOException {
         prepareHosts();
         install();

@@ -64,7 +64,8 @@ final class ReachTable {
                 peers.stream()
                         .map(Peer::host)
                         .distinct()
-                        .flatMap(host -> host.root("sleep 1; " + RUNNING).lines())
+                        .flatMap(host ->
+                                host.root("sleep " + slowness + "; " + RUNNING).lines())
                         .map(line -> line.split(" "))
                         .forEach(words -> places.putIfAbsent(
                                 peer(words[1]),

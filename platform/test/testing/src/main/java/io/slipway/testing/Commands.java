@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 
 /** Programs that run to their end, and waiting for what they bring about. */
 public final class Commands {
-    private static final Duration LIMIT = Duration.ofMinutes(8);
+    /** An emulated host needs several times as long. */
+    private static final Duration LIMIT = Duration.ofMinutes(System.getProperty("slipway.emulated") == null ? 8 : 24);
 
     private Commands() {}
 
