@@ -97,6 +97,14 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
                 .toList();
     }
 
+    /** The same, but once more if an agent has not answered: one that is busy can miss a question. */
+    List<Answer> askTwice(List<AgentInfo> agents, NetworkSettings settings, boolean probe) {
+        List<Answer> answers = ask(agents, settings, probe, false);
+        return answers.stream().allMatch(one -> one.report().isPresent() || one.unable())
+                ? answers
+                : ask(agents, settings, probe, false);
+    }
+
     CompletableFuture<Answer> ask(AgentInfo agent, NodeReport.Question question) {
         HttpRequest request = HttpRequest.of(
                 "POST",

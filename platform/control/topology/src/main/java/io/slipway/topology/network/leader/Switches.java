@@ -87,7 +87,7 @@ record Switches(Survey survey, ClusterNetwork network) {
         boolean fresh = network.peers().isEmpty();
         NetworkSettings asked = change.applyTo(before, before.mtu());
         boolean encrypts = !fresh && asked.wireguard() && !before.wireguard() && !change.force();
-        List<Survey.Answer> answers = survey.ask(agents, asked, encrypts, false);
+        List<Survey.Answer> answers = survey.askTwice(agents, asked, encrypts);
         refuseIfAny(
                 "nothing was changed, because these agents cannot have this network",
                 answers.stream()

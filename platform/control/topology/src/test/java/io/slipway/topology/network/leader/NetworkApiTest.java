@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,7 @@ class NetworkApiTest implements Surroundings {
     private volatile boolean confines = true;
     private volatile int containers;
     private volatile boolean slow;
+    private final AtomicInteger missed = new AtomicInteger();
     private MemoryLog log;
     private ClusterNetwork network;
     private Started api;
@@ -97,6 +99,9 @@ class NetworkApiTest implements Surroundings {
     private HttpResponse report(String id) {
         modes.add(network.settings().teams());
         boolean first = id.equals("S1");
+        if (first && missed.getAndDecrement() > 0) {
+            return HttpResponse.message(503, "busy");
+        }
         return HttpResponse.json(
                 200,
                 NetworkPlan.JSON.bytes(new NodeReport(
@@ -168,6 +173,15 @@ class NetworkApiTest implements Surroundings {
         assertThat(network.peers()).hasSize(2);
         slow = false;
         assertThat(change(200, "{'containers':true}")).contains("\"mtu\":1460");
+    }
+
+    @Test
+    void anAgentThatMissesOneQuestionDoesNotStopASwitch() {
+        missed.set(2);
+        assertThat(change(409, "{'containers':true}")).contains("10.0.0.1: its agent does not answer");
+        missed.set(1);
+        change(200, "{'containers':true}");
+        assertThat(network.peers()).hasSize(2);
     }
 
     @Test
