@@ -73,9 +73,10 @@ final class LongPlan {
     /**
      * Queues to empty one after the other. Most long tests start only if they fit into the time that is left.
      *
-     * @param required jobs that run in any case
+     * @param required jobs that run also when no time is {@code left}
+     * @param limit the time into which every job has to fit
      */
-    List<JobQueue> queues(List<Job> required, int processors, Supplier<Duration> left) {
+    List<JobQueue> queues(List<Job> required, int processors, Supplier<Duration> left, Supplier<Duration> limit) {
         List<LongJob> assured = new ArrayList<>();
         for (LongJob one : concerned) {
             if (assured.stream().mapToInt(LongJob::seconds).sum() + one.seconds() <= ASSURED_SECONDS) {
@@ -84,14 +85,23 @@ final class LongPlan {
         }
         Predicate<Job> fits = job -> {
             LongJob one = byJob.get(job);
-            return one == null
-                    || assured.contains(one)
-                    || one.seconds() * SLOWDOWN <= left.get().toSeconds();
+            return job.seconds() * SLOWDOWN <= limit.get().toSeconds()
+                    && (one == null
+                            || assured.contains(one)
+                            || one.seconds() * SLOWDOWN <= left.get().toSeconds());
         };
         return Stream.of(
                         Stream.concat(required.stream(), concerned.stream().map(LongJob::job)),
                         others.stream().map(LongJob::job))
                 .flatMap(jobs -> JobQueue.inTurn(jobs.toList(), processors, fits).stream())
+                .toList();
+    }
+
+    /** Says which of the required jobs did not fit into the limit. */
+    static List<String> cutOff(List<Job> required, Collection<Job> ran) {
+        return required.stream()
+                .filter(job -> !ran.contains(job))
+                .map(job -> "NOT RUN within the limit of time: ./slipway test --test " + job.name())
                 .toList();
     }
 

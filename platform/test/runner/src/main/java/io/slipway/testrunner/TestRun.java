@@ -117,14 +117,20 @@ public final class TestRun {
         if (fill.size() > 0) {
             System.out.printf("Then up to %d groups of long tests, until %s%n", fill.size(), until);
         }
-        for (JobQueue queue : fill.queues(jobs, processors, () -> Duration.between(clock.instant(), until))) {
+        Instant limit = Instant.ofEpochSecond(Long.getLong("run.limit", Instant.MAX.getEpochSecond()));
+        for (JobQueue queue : fill.queues(jobs, processors, () -> timeTo(until), () -> timeTo(limit))) {
             empty(queue, lanes, jobs.size() + fill.size());
         }
         Summary summary = new Summary(results, inCi);
         System.out.println();
         fill.leftOut(finished).forEach(System.out::println);
+        LongPlan.cutOff(jobs, finished).forEach(System.out::println);
         summary.lines().forEach(System.out::println);
         return summary.isGreen();
+    }
+
+    private Duration timeTo(Instant end) {
+        return Duration.ofSeconds(end.getEpochSecond() - clock.instant().getEpochSecond());
     }
 
     private void empty(JobQueue queue, int lanes, int total) throws InterruptedException, ExecutionException {

@@ -44,9 +44,17 @@ class LongPlanTest {
 
     /** One at a time, each for as long as it says. */
     private static List<Job> run(LongPlan plan, long seconds) {
+        return run(plan, seconds, 100_000);
+    }
+
+    private static List<Job> run(LongPlan plan, long seconds, long limit) {
         AtomicLong left = new AtomicLong(seconds);
         List<Job> ran = new ArrayList<>();
-        for (JobQueue queue : plan.queues(List.of(REQUIRED), 2, () -> Duration.ofSeconds(left.get()))) {
+        for (JobQueue queue : plan.queues(
+                List.of(REQUIRED),
+                2,
+                () -> Duration.ofSeconds(left.get()),
+                () -> Duration.ofSeconds(limit - seconds + left.get()))) {
             for (Optional<Job> job = queue.take(); job.isPresent(); job = queue.take()) {
                 ran.add(job.get());
                 left.addAndGet(-job.get().seconds());
@@ -75,6 +83,18 @@ class LongPlanTest {
                 .hasSize(3)
                 .endsWith("  Failover (200 s), changed: postgresql", "  Kafka (300 s)");
         assertThat(run(plan, 0)).map(Job::name).containsExactly("shared", "Users-long");
+    }
+
+    @Test
+    void nothingStartsThatWouldPassTheLimit() {
+        LongPlan plan = new LongPlan(ALL, List.of(POSTGRES), 0);
+
+        assertThat(run(plan, 0, 1500)).map(Job::name).containsExactly("shared", "Users-long");
+        assertThat(run(plan, 0, 1499)).map(Job::name).containsExactly("Users-long");
+        assertThat(run(plan, 0, 149)).isEmpty();
+        assertThat(LongPlan.cutOff(List.of(REQUIRED), run(plan, 0, 1500))).isEmpty();
+        assertThat(LongPlan.cutOff(List.of(REQUIRED), run(plan, 0, 1499)))
+                .containsExactly("NOT RUN within the limit of time: ./slipway test --test shared");
     }
 
     @Test
