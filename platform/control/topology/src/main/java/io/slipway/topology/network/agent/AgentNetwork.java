@@ -42,6 +42,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +59,6 @@ import org.slf4j.LoggerFactory;
 public final class AgentNetwork implements TaskNetworks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentNetwork.class);
     private static final long VERIFY_SECONDS = 3;
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final Duration ADMISSION_LIMIT = Duration.ofSeconds(30);
     private static final Duration REPAIR_SHOWN = Duration.ofMinutes(10);
     /** A transaction fails if the cgroup of a task ends while nft reads it. */
@@ -79,7 +79,7 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
     private final Set<Admission> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean due = new AtomicBoolean();
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(
+    private final ScheduledExecutorService worker = new ScheduledThreadPoolExecutor(
             1, Daemons.named("container-network"), new ThreadPoolExecutor.DiscardPolicy());
 
     private volatile Supplier<Optional<VipTable>> vips = Optional::empty;
@@ -110,7 +110,6 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
         this.wanted = new NetworkPlan.Page("", saved);
         this.lastWorked = clock.now();
         this.kernel = new Kernel(machine, this::refused, this::repaired);
-        worker.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     private static Optional<NetworkPlan> read(Path file) {
@@ -173,20 +172,7 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
     @Override
     public void recovered() {
         recovered = true;
-        worker.execute(this::verify);
-    }
-
-    private void verify() {
-        long start = clock.nanoTime();
-        apply(true);
-        Duration pause = pauseAfter(Duration.ofNanos(clock.nanoTime() - start));
-        Future<?> unused = worker.schedule(this::verify, pause.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    /** A check starts several programs. On a slow machine it must leave the processor to the tasks. */
-    static Duration pauseAfter(Duration check) {
-        return Duration.ofMillis(Math.min(
-                Math.max(TimeUnit.SECONDS.toMillis(VERIFY_SECONDS), 10 * check.toMillis()), LONGEST_PAUSE.toMillis()));
+        Future<?> unused = worker.scheduleWithFixedDelay(() -> apply(true), 0, VERIFY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
