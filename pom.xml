@@ -50,6 +50,7 @@
         <module>platform/control/backups</module>
         <module>platform/control/history</module>
         <module>platform/control/alerts</module>
+        <module>platform/control/folders</module>
         <module>platform/control/problems</module>
         <module>platform/control/overview</module>
         <module>platform/control/ui</module>
@@ -240,6 +241,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-alerts</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-folders</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -76,6 +76,10 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-folders</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-problems</artifactId>
         </dependency>
         <dependency>

@@ -77,6 +77,15 @@ public final class Policies {
         var unused = change(Json.object().with("path", path).with("storageMb", megabytes), Existing.PROTECT);
     }
 
+    /**
+     * Replaces all rules of a path in one step.
+     *
+     * @param rules such as {@code allow priority=500} or {@code deny registry}; a later one goes before an earlier one
+     */
+    public PolicyReport replace(String path, List<String> rules, Existing existing) {
+        return change(Json.object().with("path", path).with("rules", Json.texts(rules)), existing);
+    }
+
     private PolicyReport change(Json change, Existing existing) {
         return new PolicyReport(api.send(
                 "POST",

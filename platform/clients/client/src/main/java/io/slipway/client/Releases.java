@@ -43,6 +43,12 @@ public final class Releases {
         return new ReleasePlan(answer);
     }
 
+    /** As {@link #preview}, also for viewers. It does not find out whether a tag means another image now. */
+    public ReleasePlan previewAsViewer(List<Json> definitions, ReleasePolicy policy) {
+        return new ReleasePlan(
+                api.send("POST", RELEASES + "/plan", policy.json().with("apps", Json.array(definitions))));
+    }
+
     /** The steps that a deployment of these apps and pods would take. Nothing is changed. */
     public List<List<Deployment.Action>> plan(List<Json> definitions) {
         Json body = Json.object().with("apps", Json.array(definitions));

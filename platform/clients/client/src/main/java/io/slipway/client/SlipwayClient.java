@@ -147,6 +147,11 @@ public final class SlipwayClient {
         return new Alerts(api);
     }
 
+    /** The folders of files that were applied, and previews. */
+    public Folders folders() {
+        return new Folders(api);
+    }
+
     /** Teams with their members, quotas and names. */
     public Teams teams() {
         return new Teams(api);

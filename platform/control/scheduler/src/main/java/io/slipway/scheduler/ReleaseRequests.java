@@ -33,6 +33,10 @@ record ReleaseRequests(Engine engine, Ids ids, SchedulerApi.Options options) {
                 engine.submit(builder -> decision(builder).begin(request.apply(builder), answers, engine.proxies())));
     }
 
+    CompletableFuture<SchedulerApi.StartedRelease> withoutTags(ReleaseRequest request) {
+        return engine.submit(builder -> decision(builder).begin(request, Map.of(), engine.proxies()));
+    }
+
     private ReleaseStart decision(DecisionBuilder builder) {
         return new ReleaseStart(builder, ids, options, engine.connectors().jobs);
     }

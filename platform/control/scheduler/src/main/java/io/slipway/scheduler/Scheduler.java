@@ -6,6 +6,7 @@ import io.slipway.endpoints.SchedulerView;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.JobRunner;
@@ -375,6 +376,11 @@ public final class Scheduler implements AutoCloseable {
         @Override
         public CompletableFuture<StartedRelease> release(ReleaseRequest request, Options options) {
             return new ReleaseRequests(engine, ids, options).start(builder -> request);
+        }
+
+        @Override
+        public CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review) {
+            return new ReleaseRequests(engine, ids, new Options(true, true, null, review)).withoutTags(request);
         }
 
         @Override

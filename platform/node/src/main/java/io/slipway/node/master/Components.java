@@ -16,6 +16,7 @@ import io.slipway.cli.diagnose.ClusterArchive;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.NodesApi;
 import io.slipway.events.EventsApi;
+import io.slipway.folders.FoldersApi;
 import io.slipway.frontdoor.AboutApi;
 import io.slipway.frontdoor.AgentsApi;
 import io.slipway.frontdoor.IndexPage;
@@ -113,6 +114,7 @@ public final class Components {
                     .withoutPrefix(),
             Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
             Wiring.running(AlertsApi.COMPONENT, MonitoringWiring::alerts),
+            Wiring.serving(FoldersApi.COMPONENT, FolderWiring::api),
             Wiring.serving(DiscoveryApi.COMPONENT, MonitoringWiring::discovery),
             Wiring.running(ServiceProxy.COMPONENT, Components::serviceProxy),
             Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),

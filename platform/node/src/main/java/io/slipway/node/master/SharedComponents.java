@@ -14,6 +14,7 @@ import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
 import io.slipway.alerts.Alerts;
 import io.slipway.endpoints.UsageFeed;
+import io.slipway.folders.Folders;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
@@ -71,6 +72,7 @@ record SharedComponents(
         ClusterProblems problems,
         Alerts alerts,
         TeamDisks disks,
+        Folders folders,
         ClusterNames names,
         ClusterNetwork containers,
         NodeNetwork network) {
@@ -106,6 +108,10 @@ record SharedComponents(
                                 base.shared(), master, scheduler.endpoints(), base.raft(), base.leadership(), leader));
         ClusterProblems problems = new ClusterProblems(base.component("problems"), log);
         TeamDisks disks = new TeamDisks(teams, master, scheduler);
+        Folders folders = new Folders(
+                Components.onSharedLoop(base),
+                log,
+                new FolderWiring(master, scheduler, jobs, secrets, teams, policies));
         return new SharedComponents(
                 epochs,
                 admission,
@@ -123,6 +129,7 @@ record SharedComponents(
                         teams,
                         new NameGuard(teams::view, auth::pathsOfDevelopers, process.metrics()),
                         disks.quotas(),
+                        (before, after) -> folders.known().checkLimits(before, after),
                         new Inventories(master, scheduler, jobs, auth)),
                 plans,
                 new UsageFeed(),
@@ -130,6 +137,7 @@ record SharedComponents(
                 problems,
                 MonitoringWiring.startAlerts(base, problems),
                 disks,
+                folders,
                 names,
                 new ClusterNetwork(
                         base.shared(), log, new NetworkSurroundings(names, master, scheduler, teams, policies, auth)),

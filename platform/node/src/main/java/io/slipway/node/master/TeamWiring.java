@@ -65,6 +65,7 @@ record TeamWiring(SharedComponents shared, TeamVolumes volumes, TeamSandboxes sa
         return CompletableFuture.allOf(
                         finalized ? shared.scheduler().forgetGroup(team) : CompletableFuture.allOf(),
                         shared.alerts().forgetTeam(team.name()),
+                        shared.folders().forgetWithin(team),
                         shared.master().forgetEndedTasks(team.toString()))
                 .thenCompose(done -> shared.volumeBackups().disown(team))
                 .thenCombine(sandboxes.purge(team.name()), (backups, hosts) -> {

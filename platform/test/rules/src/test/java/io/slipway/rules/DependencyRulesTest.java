@@ -90,6 +90,7 @@ class DependencyRulesTest {
                     "problems",
                     "json http runtime replication overview master scheduler jobs endpoints mesosapi marathonapi resources"),
             may("alerts", "json http runtime replication membership"),
+            may("folders", "json http runtime replication membership marathonapi resources"),
             may("history", "json http runtime master scheduler endpoints mesosapi marathonapi resources"),
             may("backups", "json http runtime replication membership jobs"),
             may("ui", "http"),
@@ -115,12 +116,13 @@ class DependencyRulesTest {
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
                             + " autoscale overview topology output probes frontdoor ui membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
-                            + " problems alerts history backups resources "
+                            + " problems alerts folders history backups resources "
                             + API)));
 
     /** Packages that hold decisions only: no sockets, files, threads or clocks. */
     private static final List<String> PURE = List.of(
             "io.slipway.agent.lending..",
+            "io.slipway.folders.ledger..",
             "io.slipway.json..",
             "io.slipway.resources..",
             "io.slipway.allocator..",

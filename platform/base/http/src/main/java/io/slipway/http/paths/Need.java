@@ -10,6 +10,8 @@ public enum Need {
     VIEW("any role"),
     /** To read the files of a task: depends on the path of its app. */
     FILES("viewer or developer of the app's path; operator, admin"),
+    /** To ask what a change would do: it is checked as if the caller could change what it can view. */
+    PLAN("viewer or developer of all affected paths; operator, admin"),
     /** To run a command in a task: depends on the path of its app. */
     EXEC("developer of the app's path; operator, admin"),
     /** To change apps or groups: depends on their paths. */
@@ -49,6 +51,6 @@ public enum Need {
 
     /** Whether it depends on the {@link Target} of a request. */
     boolean hasTarget() {
-        return this == FILES || this == EXEC || this == CHANGE || this == SECRET;
+        return this == FILES || this == PLAN || this == EXEC || this == CHANGE || this == SECRET;
     }
 }

@@ -27,7 +27,7 @@ public final class Audit {
 
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<Need> NOT_WRITTEN =
-            Set.of(Need.OPEN, Need.VIEW, Need.FILES, Need.NODE, Need.BALANCER, Need.SERVICE);
+            Set.of(Need.OPEN, Need.VIEW, Need.FILES, Need.PLAN, Need.NODE, Need.BALANCER, Need.SERVICE);
     /** Pieces of the input of a session or a transfer, whose start has a line. */
     private static final Pattern STREAMED =
             Pattern.compile("/agent/[^/]+/exec/[\\w-]+|/slipway/v1/volumes/transfers/[\\w-]+/data");

@@ -41,22 +41,28 @@ public final class Enforcement {
     private final Teams teams;
     private final NameGuard names;
     private final DiskQuotas disks;
+    private final ChangeReview limits;
     private final Supplier<CompletableFuture<Inventory>> inventory;
     private final ComponentContext context;
 
-    /** @param inventory fails with {@code NotLeadingException} on a follower */
+    /**
+     * @param limits further ones for apps and pods, which hold for all callers
+     * @param inventory fails with {@code NotLeadingException} on a follower
+     */
     public Enforcement(
             ComponentContext context,
             Policies policies,
             Teams teams,
             NameGuard names,
             DiskQuotas disks,
+            ChangeReview limits,
             Supplier<CompletableFuture<Inventory>> inventory) {
         this.context = context;
         this.policies = policies;
         this.teams = teams;
         this.names = names;
         this.disks = disks;
+        this.limits = limits;
         this.inventory = inventory;
         context.metrics().declare(METERS);
         context.metrics().gauge("policy.enforced", () -> policies.state().enforces() ? 1 : 0);
@@ -112,6 +118,7 @@ public final class Enforcement {
                 this::judge,
                 names,
                 disks,
+                limits,
                 kind -> context.metrics().count("policy.refused", "kind", kind));
     }
 

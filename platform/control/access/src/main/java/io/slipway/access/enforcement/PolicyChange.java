@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an admin changes with one request. Rules are applied in the order reset, deny, allow.
  *
+ * @param rules such as {@code allow root}, oldest first; they replace all that the path has
  * @param allowExisting whether each workload that would be refused gets rules for what it asks for
  * @param force whether the change is made although workloads would be refused
  */
@@ -26,6 +27,7 @@ record PolicyChange(
         boolean reset,
         List<String> deny,
         List<String> allow,
+        Optional<List<String>> rules,
         Optional<Integer> storageMb,
         Optional<Boolean> enforce,
         Optional<Boolean> hideDefinitions,
@@ -52,7 +54,7 @@ record PolicyChange(
     Policies.Changed<Report> applyTo(Judge before, Inventory inventory) {
         PolicyState next = enforce.orElse(false) ? inventory.enforced(before.policies()) : before.policies();
         next = next.withSwitches(enforce.orElse(next.enforces()), hideDefinitions.orElse(next.hidesDefinitions()));
-        if (reset || storageMb.isPresent() || !deny.isEmpty() || !allow.isEmpty()) {
+        if (reset || rules.isPresent() || storageMb.isPresent() || !deny.isEmpty() || !allow.isEmpty()) {
             next = next.with(path(path.orElse("")), this::applyTo);
         }
         List<Workload> workloads = inventory.workloads();
@@ -91,8 +93,22 @@ record PolicyChange(
 
     private Policy applyTo(Policy present) {
         Policy policy = reset ? present.cleared() : present;
-        if (policy.rules().size() + deny.size() + allow.size() > RULES_MAX) {
+        if (rules.isPresent()) {
+            policy = new Policy(List.of(), policy.confined(), policy.storageMb());
+        }
+        if (policy.rules().size()
+                        + deny.size()
+                        + allow.size()
+                        + rules.orElse(List.of()).size()
+                > RULES_MAX) {
             throw ApiError.badRequest("a path can have " + RULES_MAX + " rules; reset its policy, and use wider ones");
+        }
+        for (String text : rules.orElse(List.of())) {
+            String[] words = String.valueOf(text).split(" +", 2);
+            if (words.length < 2 || !words[0].matches("allow|deny")) {
+                throw ApiError.badRequest("the rule '" + text + "': expected allow or deny, and a power");
+            }
+            policy = policy.with(new Rule(words[0].equals("allow"), permit(words[1])));
         }
         for (String text : deny) {
             policy = policy.with(new Rule(false, permit(text)));
@@ -122,6 +138,7 @@ record PolicyChange(
     String summary() {
         return Stream.of(
                         Stream.of("reset").filter(any -> reset),
+                        rules.stream().map(all -> "rules " + all),
                         deny.stream().map(text -> "deny " + text),
                         allow.stream().map(text -> "allow " + text),
                         storageMb.stream().map(size -> "storage " + size + " MB"),

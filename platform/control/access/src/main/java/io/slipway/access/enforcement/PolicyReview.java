@@ -46,6 +46,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     private final Consumer<String> onRefusal;
     private final NameGuard names;
     private final DiskQuotas disks;
+    private final ChangeReview limits;
     private volatile List<String> warnings = List.of();
     private volatile List<String> diskWarnings = List.of();
     private final Set<Workload> unprepared = ConcurrentHashMap.newKeySet();
@@ -57,9 +58,11 @@ final class PolicyReview implements ChangeReview, CallerRights {
             Supplier<Judge> judges,
             NameGuard names,
             DiskQuotas disks,
+            ChangeReview limits,
             Consumer<String> onRefusal) {
         this.names = names;
         this.disks = disks;
+        this.limits = limits;
         this.permissions = permissions;
         this.requester = requester;
         this.judges = judges;
@@ -108,6 +111,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     }
 
     private void checkQuota(Group before, Group after) {
+        limits.check(before, after);
         checkDisk(disks.objections(before, after));
         if (!requester.identity().mayOperate()) {
             eachChange(before, after, new OutsideQuota(judges.get().teams())::check);

@@ -128,6 +128,11 @@ public final class Gate implements HttpHandler {
         HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
         Sight sight = callers.sights().of(known.identity());
         Need need = match.need();
+        if (need == Need.PLAN) {
+            Requester writer = new Requester(
+                    known.identity().asWriter(), () -> known.present().get().map(Identity::asWriter));
+            passed = passed.with(Requester.class, writer).with(ChangeReview.class, new ResultReview(writer.present()));
+        }
         boolean judged = need == Need.CHANGE || need == Need.EXEC || need == Need.SECRET;
         return new LimitedReads(callers.sights(), inside)
                 .handle(judged ? reviewed(passed, known) : passed, match, known.identity(), sight)

@@ -55,6 +55,21 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
         return new Identity(TASK + id, Kind.TASK, List.of(new Grant(Role.VIEWER, viewed)));
     }
 
+    /** The caller as if it could change all that it views. Only for requests that change and reveal nothing. */
+    public Identity asWriter() {
+        return !hasAccount()
+                ? this
+                : new Identity(
+                        name,
+                        kind,
+                        grants.stream()
+                                .map(grant -> grant.role() != Role.VIEWER
+                                        ? grant
+                                        : new Grant(
+                                                grant.path().isRoot() ? Role.OPERATOR : Role.DEVELOPER, grant.path()))
+                                .toList());
+    }
+
     /** Whether the caller is a user or a service account. */
     public boolean hasAccount() {
         return kind == Kind.USER || kind == Kind.SERVICE;

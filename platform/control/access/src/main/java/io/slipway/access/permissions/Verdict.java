@@ -55,6 +55,7 @@ public record Verdict(int status, String why) {
             case FILES -> each(who, match, app -> files(who, PathId.absolute(app)));
             case EXEC -> who.mayOperate() ? YES : each(who, match, app -> exec(who, PathId.absolute(app)));
             case CHANGE -> changes(who, match);
+            case PLAN -> changes(who.asWriter(), match);
             case SECRET -> each(who, match, path -> use(who, Owners.ofSecret(path)));
         };
     }

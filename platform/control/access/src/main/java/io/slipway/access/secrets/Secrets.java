@@ -70,6 +70,11 @@ public final class Secrets {
         return core.find(path.startsWith("/") ? path.substring(1) : path);
     }
 
+    /** Tells the present value of a secret from its others, without showing it. */
+    public Optional<String> versionOf(String path) {
+        return core.find(path).map(any -> String.valueOf(core.history(path).current()));
+    }
+
     /** The API of DC/OS, with absolute paths. */
     public HttpHandler api(SecretUser.Finder users) {
         return SecretsApi.ROUTES.router(new SecretsApi(this, users));

@@ -57,6 +57,7 @@ class PolicyReviewTest {
                         () -> new Judge(policies, TeamsView.EMPTY),
                         new NameGuard(() -> TeamsView.EMPTY, Set::of, new Metrics()),
                         new DiskQuotas(() -> TeamsView.EMPTY, team -> Optional.empty()),
+                        ChangeReview.NONE,
                         kind -> {})
                 .checkCommandIn(AppSpecs.apply(new AppUpdate(PathId.absolute("/shop/api"), json), null, false));
     }

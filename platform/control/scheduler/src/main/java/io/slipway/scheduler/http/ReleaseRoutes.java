@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** {@code /slipway/v1/releases}: an API of Slipway's own, with the errors of Marathon's. */
 final class ReleaseRoutes {
@@ -42,6 +43,12 @@ final class ReleaseRoutes {
                     .returns(201, ReleaseView.class)
                     .returns(200, Plan.class)
                     .by(Call.to(ReleaseRoutes::create)),
+            Route.of("planRelease", "POST", RESOURCE + "/plan", Need.PLAN, "Returns what a release would change.")
+                    .sharesPath()
+                    .about(BodyTargets::release)
+                    .reads("NewRelease")
+                    .returns(200, Plan.class)
+                    .by(Call.to(ReleaseRoutes::plan)),
             Call.reading("getRelease", ONE, "Returns a release.")
                     .returns(200, ReleaseView.class)
                     .by(Call.to((api, call) -> AppRoutes.done(api.answer(call.seen(api.scheduler), 200, id(call))))),
@@ -90,15 +97,23 @@ final class ReleaseRoutes {
     }
 
     private CompletableFuture<HttpResponse> create(Call call) {
+        return release(call, wanted -> scheduler.release(wanted, call.options()));
+    }
+
+    private CompletableFuture<HttpResponse> plan(Call call) {
+        return release(
+                call, wanted -> scheduler.planRelease(wanted, call.options().review()));
+    }
+
+    private CompletableFuture<HttpResponse> release(
+            Call call, Function<ReleaseRequest, CompletableFuture<SchedulerApi.StartedRelease>> start) {
         AppRequests requests = new AppRequests(call.additions(scheduler));
         ReleaseRequest wanted = requests.release(call.body(requests), UnsupportedPods::check);
         Unsupported.check(wanted.jobs().stream().map(ReleaseJob::given).toList());
         Warnings warnings = Warnings.of(
                         requests, wanted.apps(), scheduler.snapshot().root())
                 .and(wanted.pods(), scheduler.snapshot().root());
-        return scheduler
-                .release(wanted, call.options())
-                .thenApply(started -> warnings.on(answer(started), started.deployment()));
+        return start.apply(wanted).thenApply(started -> warnings.on(answer(started), started.deployment()));
     }
 
     HttpResponse.Full answer(SchedulerApi.StartedRelease started) {

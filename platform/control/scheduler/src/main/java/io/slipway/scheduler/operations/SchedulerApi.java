@@ -111,6 +111,9 @@ public interface SchedulerApi {
      */
     CompletableFuture<StartedRelease> release(ReleaseRequest request, Options options);
 
+    /** A dry run of a release for callers who may not use secrets: no registry is asked for tags. */
+    CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review);
+
     /**
      * Aborts an active release.
      *

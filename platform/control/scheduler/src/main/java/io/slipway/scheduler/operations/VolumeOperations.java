@@ -2,6 +2,7 @@ package io.slipway.scheduler.operations;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DataUse;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.mesosapi.Fleet;
@@ -284,6 +285,21 @@ public final class VolumeOperations {
 
     private static Set<List<String>> names(List<VolumeLocation> volumes) {
         return volumes.stream().map(VolumeLocation::names).collect(Collectors.toSet());
+    }
+
+    /** Destroys the volumes at or below a path as far as nobody has them, and returns those that still exist. */
+    public List<String> removeWithin(PathId path) {
+        List<String> left = new ArrayList<>();
+        for (Known known : inventory().volumes()) {
+            VolumeLocation volume = known.location();
+            if (volume.app().isWithin(path)) {
+                left.add("the volume " + volume.title() + " on " + volume.hostname());
+                if (!volume.doomed() && !known.wanted() && known.tasks().isEmpty()) {
+                    remove(volume);
+                }
+            }
+        }
+        return left;
     }
 
     /** Destroys a volume that nobody has, or gives up a lost one or the record of a host path. */

@@ -5,6 +5,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.DeploymentInfo.Action;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
@@ -198,6 +199,11 @@ final class FakeScheduler implements SchedulerApi {
             deployments.clear();
             return options.force() ? null : new Deployment("reverting", now, List.of(), Set.of());
         });
+    }
+
+    @Override
+    public CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review) {
+        return release(request, new Options(true, true, null, review));
     }
 
     @Override

@@ -1,0 +1,11 @@
+package io.slipway.folders.ledger;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Who has applied something, when, and from where.
+ *
+ * @param user empty on a cluster without logins
+ */
+public record Stamp(Instant time, String user, Optional<String> commit, Optional<String> buildUrl) {}

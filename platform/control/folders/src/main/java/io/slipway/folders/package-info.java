@@ -1,0 +1,5 @@
+/** Records what {@code slipway apply} has applied, and ends previews. */
+@NullMarked
+package io.slipway.folders;
+
+import org.jspecify.annotations.NullMarked;
