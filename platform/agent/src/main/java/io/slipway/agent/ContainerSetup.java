@@ -75,6 +75,7 @@ record ContainerSetup(
     Attributes describe(Attributes given) {
         Attributes attributes = AgentFeature.PROCESS_VOLUMES.describe(given, isolation.canMount() && socket != null);
         attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
+        attributes = AgentFeature.BUILD_IMAGES.describe(attributes, isolation.canBuildImages());
         attributes = NetworkFolders.describe(AgentFeature.NAMED_VOLUMES.describe(attributes, true));
         if (socket != null) {
             attributes = EngineMachine.describe(attributes, socket);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param image null for a process
  * @param terminal whether it gets a pseudo-terminal
  * @param confinement null for a task that is not kept apart from others
+ * @param builds null for a task that builds no images
  */
 public record ContainerSpec(
         ContainerId id,
@@ -41,7 +42,8 @@ public record ContainerSpec(
         Set<String> secrets,
         @Nullable ImageSpec image,
         boolean terminal,
-        @Nullable Confinement confinement) {
+        @Nullable Confinement confinement,
+        @Nullable ImageBuilds builds) {
     /**
      * Copies the collections.
      *
@@ -67,7 +69,7 @@ public record ContainerSpec(
             Map<String, String> environment,
             @Nullable String user,
             ContainerLimits limits) {
-        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null, false, null);
+        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null, false, null, null);
     }
 
     /** The same with more variables. */
@@ -75,7 +77,19 @@ public record ContainerSpec(
         Map<String, String> all = new LinkedHashMap<>(environment);
         all.putAll(more);
         return new ContainerSpec(
-                id, records, sandbox, folders, command, all, user, limits, secrets, image, terminal, confinement);
+                id,
+                records,
+                sandbox,
+                folders,
+                command,
+                all,
+                user,
+                limits,
+                secrets,
+                image,
+                terminal,
+                confinement,
+                builds);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.mesosapi.SubordinateIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -13,8 +14,10 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,14 +28,15 @@ public record Owner(int uid, int gid) {
     /**
      * Makes this the owner of the folder and everything in it. Symbolic links are not followed, even if a task replaces
      * a folder by one at the same time. Files with a hard link elsewhere are skipped, because they may be shared with a
-     * cache. The folder itself is last, so that the user cannot replace files in it before all is done.
+     * cache. So are those that a team has already, also by its {@link SubordinateIds}. The folder itself is last, so that the user cannot replace files in it before all is done.
      */
     public void give(Path folder) throws IOException {
         UserPrincipalLookupService accounts = folder.getFileSystem().getUserPrincipalLookupService();
         Change change = new Change(
                 accounts.lookupPrincipalByName(String.valueOf(uid)),
                 accounts.lookupPrincipalByGroupName(String.valueOf(gid)),
-                SharedFiles.in(folder).keySet());
+                SharedFiles.in(folder).keySet(),
+                this);
         try (DirectoryStream<Path> content = Files.newDirectoryStream(folder)) {
             change.applyBelow(content);
         }
@@ -61,14 +65,31 @@ public record Owner(int uid, int gid) {
 
     private boolean owns(Path path) {
         try {
-            return Integer.valueOf(uid).equals(Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS));
+            return isOwn(Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS), uid);
         } catch (IOException e) {
             return false;
         }
     }
 
+    /** The layers of images must keep their owners, and a change to the same owner would clear their setuid bits. */
+    private boolean keeps(Path path) throws IOException {
+        if (SubordinateIds.of(uid).isEmpty()) {
+            return false;
+        }
+        Map<String, Object> ids = Files.readAttributes(path, "unix:uid,gid", LinkOption.NOFOLLOW_LINKS);
+        return isOwn(ids.get("uid"), uid) && isOwn(ids.get("gid"), gid);
+    }
+
+    private boolean isOwn(@Nullable Object found, int own) {
+        return found instanceof Integer id
+                && (id == own
+                        || SubordinateIds.of(uid)
+                                .filter(ids -> ids.overlaps(Integer.toUnsignedLong(id), 1))
+                                .isPresent());
+    }
+
     /** @param skipped keys of files */
-    private record Change(UserPrincipal user, GroupPrincipal group, Set<Object> skipped) {
+    private record Change(UserPrincipal user, GroupPrincipal group, Set<Object> skipped, Owner owner) {
         void applyBelow(DirectoryStream<Path> folder) throws IOException {
             for (Path path : folder) {
                 try {
@@ -92,7 +113,8 @@ public record Owner(int uid, int gid) {
                     applyBelow(below);
                 }
             }
-            if (found.isDirectory() || (found.isRegularFile() && !skipped.contains(found.fileKey()))) {
+            if ((found.isDirectory() || (found.isRegularFile() && !skipped.contains(found.fileKey())))
+                    && !owner.keeps(path)) {
                 apply(view);
             }
         }

@@ -7,6 +7,7 @@ import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Containerizer;
+import io.slipway.agent.container.ImageBuilds;
 import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
@@ -308,7 +309,8 @@ final class TaskContainer {
                 task.command().secrets().variables().keySet(),
                 image,
                 task.options().terminal(),
-                record.confinement());
+                record.confinement(),
+                ImageBuilds.of(task).orElse(null));
         return task.runsExecutor() ? spec.withVariables(services.executorPort().variables(record)) : spec;
     }
 }

@@ -68,6 +68,10 @@ final class TaskPreparation {
 
     /** A task without an image is a process of the machine, with the machine's name and files. */
     private static void checkContainer(TaskInfo task) {
+        if (task.buildsImages() && ContainerKind.of(task) != ContainerKind.PROCESS) {
+            throw new IllegalArgumentException(
+                    "the label " + TaskInfo.BUILD_IMAGES_LABEL + " needs a task without an image; remove one of them");
+        }
         ContainerInfo container = task.container();
         if (container == null || ContainerKind.of(task) != ContainerKind.PROCESS) {
             return;

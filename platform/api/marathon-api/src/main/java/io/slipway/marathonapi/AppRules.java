@@ -40,6 +40,7 @@ final class AppRules {
         FetchRules.check(layout.fetch(), app.fetch(), rules.violations);
         rules.secrets();
         FileRules.check(app, layout, rules.violations);
+        app.added().check(layout.task(), !app.images().isEmpty(), app.user(), rules.violations);
         rules.violations.addAll(NetworkRules.check(app, layout));
         rules.violations.addAll(VolumeRules.check(app, layout));
         rules.violations.addAll(CheckRules.check(app));

@@ -105,6 +105,8 @@ final class PodRules {
             image(path + "/image", container.image());
             mounts(path, container);
             FileRules.check(pod, container, path, violations);
+            String user = container.user() == null ? pod.user() : container.user();
+            container.options().added().check(path, container.image() != null, user, violations);
             CommandRules.check(pod, container, path, violations);
             FetchRules.check(path + "/artifacts", container.artifacts(), violations);
             healthCheck(path + "/healthCheck", container);

@@ -31,6 +31,11 @@ public enum AgentFeature {
             "process-networks",
             "cannot give a network of its own to a task without an image; that needs"
                     + " Slipway 0.2 as root on Linux, with a container engine. Or use the network mode host"),
+    /** The field {@code buildImages}. */
+    BUILD_IMAGES(
+            "build-images",
+            "cannot build images; that needs Slipway 0.3 as root on Linux with user namespaces, buildah and runc."
+                    + " The agent's log says at its start what is missing"),
     ;
 
     /** The attribute with the mount points of an agent's network file systems, which other nodes may have too. */

@@ -60,6 +60,9 @@ public record TaskInfo(
      */
     public static final String DOOR_LABEL = "SLIPWAY_DOOR";
 
+    /** With the value {@code true}, the label of a process that builds images, with {@link SubordinateIds}. */
+    public static final String BUILD_IMAGES_LABEL = "SLIPWAY_BUILD_IMAGES";
+
     /** The agent attribute (a set) with the major versions of the agent's JDKs. */
     public static final String JDK_ATTRIBUTE = "jdk";
 
@@ -293,5 +296,10 @@ public record TaskInfo(
                 options,
                 executor,
                 data);
+    }
+
+    /** Whether it has the label {@link #BUILD_IMAGES_LABEL}. */
+    public boolean buildsImages() {
+        return "true".equals(labels.get(BUILD_IMAGES_LABEL));
     }
 }

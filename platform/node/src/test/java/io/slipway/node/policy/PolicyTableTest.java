@@ -58,6 +58,9 @@ class PolicyTableTest {
             new Row("priority=900", "priority", "'priority':900")
                     .pod("scheduling.priority", "'scheduling':{'priority':900}", "")
                     .job("run.priority", "'priority':900"),
+            new Row("build-images", "buildImages", "'buildImages':true")
+                    .pod("containers[0].buildImages", "", "'buildImages':true")
+                    .job("run.buildImages", "'buildImages':true"),
             new Row("no-priority", "priority", "")
                     .pod("scheduling.priority", "", "")
                     .job("run.priority", ""),

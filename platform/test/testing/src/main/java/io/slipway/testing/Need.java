@@ -16,6 +16,7 @@ public enum Need {
     USER_NAMESPACES("user namespaces, or root", "unshare --user --map-root-user --mount true"),
     CGROUPS("root with writable control groups", "[ -w /sys/fs/cgroup/memory ] || [ -w /sys/fs/cgroup/cgroup.procs ]"),
     ALERTMANAGER("Alertmanager (apt-get install prometheus-alertmanager)", programs("prometheus-alertmanager")),
+    BUILDAH("buildah (apt-get install buildah runc)", programs("buildah", "runc")),
     BUSYBOX("BusyBox (apt-get install busybox-static)", programs("busybox")),
     CHROMIUM("Chromium (apt-get install chromium)", programs("chromium")),
     COMPOSE(

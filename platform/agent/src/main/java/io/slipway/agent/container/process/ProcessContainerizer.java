@@ -188,13 +188,15 @@ public final class ProcessContainerizer implements Containerizer {
             } else {
                 records.prepare(supervised, environment(spec));
             }
-            if (!again && spec.confinement() != null && !asUser.isEmpty()) {
+            // An image gets its files with their modes, and its USER has to read them.
+            if (!again && spec.confinement() != null && !asUser.isEmpty() && spec.builds() == null) {
                 records.closeNewFilesToOthers();
             }
             if (spec.limits().borrowed()) {
                 records.markBorrower();
             }
-            List<String> command = terminal ? PseudoTerminal.around(spec.command(), FIRST_SIZE) : spec.command();
+            List<String> plain = isolation.builder().command(spec);
+            List<String> command = terminal ? PseudoTerminal.around(plain, FIRST_SIZE) : plain;
             SecretVariables secrets = SecretVariables.of(spec);
             Process process = secrets.openInput(runtime.supervisor().builder("supervise", spec.records(), command))
                     .redirectError(supervisorLog(spec))
@@ -311,7 +313,8 @@ public final class ProcessContainerizer implements Containerizer {
 
     /** The variables that may be written to disk. */
     private static Map<String, String> environment(ContainerSpec spec) {
-        Map<String, String> environment = new LinkedHashMap<>(spec.environment());
+        Map<String, String> environment = new LinkedHashMap<>(ImageBuilder.variables(spec));
+        environment.putAll(spec.environment());
         environment.keySet().removeAll(spec.secrets());
         environment.put(MARKER, spec.id().value());
         return environment;

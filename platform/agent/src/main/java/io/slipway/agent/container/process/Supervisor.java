@@ -22,20 +22,25 @@ record Supervisor(Path program, @Nullable Path setsid, List<String> prefix) {
 
     /** Installs the program in {@code folder}. Running supervisors continue with the version that started them. */
     static Supervisor install(Path folder) throws IOException {
+        return new Supervisor(install(folder, NAME), Programs.find("setsid").orElse(null), defaultSignals());
+    }
+
+    /** Installs a script of this package, and returns its path. */
+    static Path install(Path folder, String name) throws IOException {
         Files.createDirectories(folder);
-        Path program = folder.resolve(NAME);
-        byte[] text = text();
+        Path program = folder.resolve(name);
+        byte[] text = text(name);
         // An agent must be able to restart on a full disk.
         if (!Files.isExecutable(program) || !Arrays.equals(text, Files.readAllBytes(program))) {
             WholeFile.replace(program, "rwxr-xr-x", out -> out.write(text));
         }
-        return new Supervisor(program, Programs.find("setsid").orElse(null), defaultSignals());
+        return program;
     }
 
-    private static byte[] text() throws IOException {
-        try (InputStream text = Supervisor.class.getResourceAsStream(NAME)) {
+    private static byte[] text(String name) throws IOException {
+        try (InputStream text = Supervisor.class.getResourceAsStream(name)) {
             if (text == null) {
-                throw new IOException("the program " + NAME + " is missing from this build");
+                throw new IOException("the program " + name + " is missing from this build");
             }
             return text.readAllBytes();
         }

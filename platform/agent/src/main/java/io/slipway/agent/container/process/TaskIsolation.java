@@ -29,6 +29,7 @@ public final class TaskIsolation {
     private final TaskUsers users;
     private final NodeFolders folders;
     private final Level level;
+    private final ImageBuilder builder;
 
     /** The values of {@link Confinement#ATTRIBUTE}. */
     enum Level {
@@ -44,7 +45,8 @@ public final class TaskIsolation {
         }
     }
 
-    TaskIsolation(TaskUsers users, NodeFolders folders, Level level) {
+    TaskIsolation(TaskUsers users, NodeFolders folders, Level level, Path programs) throws IOException {
+        this.builder = ImageBuilder.detect(programs, level);
         this.users = users;
         this.folders = folders;
         this.level = level;
@@ -59,12 +61,12 @@ public final class TaskIsolation {
                 List.of(work, work.resolve("slaves"), work.resolve("volumes"), NSCD),
                 List.of(programs, ProcessMounts.points(work)));
         if (!users.canSwitch()) {
-            return new TaskIsolation(users, folders, Level.NONE);
+            return new TaskIsolation(users, folders, Level.NONE, programs);
         }
         List<String> trial = new ArrayList<>(TaskView.around(MountPlan.of(List.of(work), List.of(programs))));
         trial.add("true");
         boolean works = TaskUsers.run(trial.toArray(String[]::new)).isPresent();
-        return new TaskIsolation(users, folders, works ? Level.FULL : Level.USERS);
+        return new TaskIsolation(users, folders, works ? Level.FULL : Level.USERS, programs);
     }
 
     /** These attributes and {@link Confinement#ATTRIBUTE}. */
@@ -83,10 +85,22 @@ public final class TaskIsolation {
         return level == Level.FULL;
     }
 
+    /** Whether processes can build images. */
+    public boolean canBuildImages() {
+        return builder.lack().isEmpty();
+    }
+
+    ImageBuilder builder() {
+        return builder;
+    }
+
     /** For people. */
     String describe() {
         return (users.canSwitch() ? "tasks run as the user they request" : "all tasks run as the agent's own user")
-                + "; " + level.words;
+                + "; " + level.words
+                + builder.lack()
+                        .map(why -> "; tasks cannot build images: " + why)
+                        .orElse("");
     }
 
     TaskUsers users() {
@@ -117,16 +131,19 @@ public final class TaskIsolation {
         Confinement confinement = spec.confinement();
 
         TaskUsers.Account account = users.resolve(spec.user(), confinement).orElse(null);
+        List<Path> own = new ArrayList<>(List.of(spec.sandbox()));
+        own.addAll(spec.folders());
+        if (spec.builds() != null) {
+            builder.prepare(spec, account == null, List.copyOf(plan(own).shown()));
+        }
         if (account == null) {
             return List.of();
         }
-        List<Path> own = new ArrayList<>(List.of(spec.sandbox()));
-        own.addAll(spec.folders());
         if (confinement != null && level == Level.FULL) {
             Sandboxes.keepToAgent(spec.sandbox().resolveSibling(""));
             Sandboxes.keepToAgent(spec.records());
             own.add(spec.records()); // for the supervisor
-            new TaskView(spec.records()).write(plan(own), confinement, spec.sandbox());
+            new TaskView(spec.records()).write(plan(own), confinement, spec.sandbox(), spec.builds() != null);
         } else {
             own.forEach(folder -> TaskUsers.checkReachable(folder, account));
         }

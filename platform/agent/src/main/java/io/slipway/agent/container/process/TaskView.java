@@ -44,26 +44,36 @@ record TaskView(Path records) {
                 + "cd /\nexec \"$@\"\n";
     }
 
-    /** @param home of the user */
-    void write(MountPlan plan, Confinement confinement, Path home) throws IOException {
+    /**
+     * @param home of the user
+     * @param builds whether the task will have namespaces of its own in this one, where its user is root
+     */
+    void write(MountPlan plan, Confinement confinement, Path home, boolean builds) throws IOException {
         // A node that is a system container has its boot id mounted over the kernel's, and the new /proc lacks that.
         Path boot = Path.of("/proc/sys/kernel/random/boot_id");
         if (Files.isReadable(boot)) {
             Files.write(records.resolve("boot"), Files.readAllLines(boot));
         }
         int uid = confinement.uid();
-        writeAccounts("passwd", confinement.user(), "x:" + uid + ":" + uid + "::" + home + ":/bin/sh");
-        writeAccounts("group", confinement.user(), "x:" + uid + ":");
-        Files.writeString(script(), text(mounts(ACCOUNTS) + plan.script()));
+        List<String> users =
+                new ArrayList<>(List.of(confinement.user() + ":x:" + uid + ":" + uid + "::" + home + ":/bin/sh"));
+        if (builds) {
+            users.add("root:x:0:0::" + home + ":/bin/sh"); // Java and ssh look up the home there
+        }
+        writeAccounts("passwd", users);
+        writeAccounts("group", List.of(confinement.user() + ":x:" + uid + ":"));
+        // So that keepAccounts reaches the task's own namespace. Nothing is passed the other way.
+        String passOn = builds ? "mount -n --make-rshared /\n" : "";
+        Files.writeString(script(), text(mounts(ACCOUNTS) + plan.script() + passOn));
     }
 
-    private void writeAccounts(String file, String name, String fields) throws IOException {
+    private void writeAccounts(String file, List<String> entries) throws IOException {
         String others = new String(Files.readAllBytes(ETC.resolve(file)), StandardCharsets.UTF_8)
                 .lines()
-                .filter(line -> !line.startsWith(name + ":"))
+                .filter(line -> entries.stream().noneMatch(own -> line.startsWith(own.split(":", 2)[0] + ":")))
                 .collect(Collectors.joining("\n", "\n", "\n"));
         Files.setPosixFilePermissions(
-                Files.writeString(records.resolve(file), name + ":" + fields + others),
+                Files.writeString(records.resolve(file), String.join("\n", entries) + others),
                 PosixFilePermissions.fromString("rw-r--r--"));
     }
 

@@ -8,6 +8,7 @@
 #                terminal
 #   environment  a shell script that exports the task's variables, and may set its umask
 #   view         for a confined task, a script that makes its mounts before this one runs; it uses passwd and group
+#   namespace    for a confined task that builds images, a script that switches to its user in place of as_user
 #   exit.new     a file with content, so that the exit code can be written when the disk is full
 #   boot         with a view, the boot id as the agent sees it
 #   borrower     an empty file, if the task runs on lent resources
@@ -105,6 +106,7 @@ join_cgroups() {
 }
 
 become() { # PROGRAM...: replaces this process by the program, with the task's user and environment
+    [ ! -e "$control/namespace" ] || exec sh "$control/namespace" sh "$0" finish "$secrets" "$@" 4<"$control/environment"
     if [ -n "$as_user$secrets" ]; then
         # The environment is read after switching users: a variable such as LD_PRELOAD must not affect root.
         exec $as_user sh "$0" finish "$secrets" "$@" 4<"$control/environment"

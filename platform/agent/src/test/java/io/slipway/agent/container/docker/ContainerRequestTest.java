@@ -58,6 +58,7 @@ class ContainerRequestTest {
                 Set.of(),
                 image,
                 false,
+                null,
                 null);
         DockerSettings settings = new DockerSettings(
                 Path.of("/socket"),

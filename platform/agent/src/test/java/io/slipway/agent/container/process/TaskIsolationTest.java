@@ -65,7 +65,8 @@ class TaskIsolationTest {
                 Set.of("KEY"),
                 null,
                 false,
-                confinement);
+                confinement,
+                null);
     }
 
     private String output(ContainerSpec spec) throws Exception {
@@ -173,7 +174,8 @@ class TaskIsolationTest {
 
     @Test
     void anAgentThatIsNotRootRunsTheTaskAndSaysThatItIsNotIsolated() throws Exception {
-        TaskIsolation none = new TaskIsolation(new TaskUsers(1000), NodeFolders.NONE, TaskIsolation.Level.NONE);
+        TaskIsolation none = new TaskIsolation(
+                new TaskUsers(1000), NodeFolders.NONE, TaskIsolation.Level.NONE, fixture.work.resolve("bin"));
         fixture.containers.close();
         fixture.containers = new ProcessContainerizer(fixture.settings, none, fixture.loop, fixture.blocking);
         ContainerSpec spec = spec(SHOP, "echo ran");

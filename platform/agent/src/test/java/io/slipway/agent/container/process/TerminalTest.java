@@ -49,6 +49,7 @@ class TerminalTest {
                 Set.of(),
                 null,
                 true,
+                null,
                 null);
     }
 

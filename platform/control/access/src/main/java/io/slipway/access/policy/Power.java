@@ -28,7 +28,9 @@ public enum Power {
     @Since(level = 3, feature = "the power cluster-origin")
     CLUSTER_ORIGIN("", "to show pages at the address of the cluster's API"),
     @Since(level = 3, feature = "the power protected")
-    PROTECTED("50", "to protect this percentage of its instances:");
+    PROTECTED("50", "to protect this percentage of its instances:"),
+    @Since(level = 3, feature = "the power build-images")
+    BUILD_IMAGES("", "to build images, with further user ids");
 
     private final String example;
     private final String wish;

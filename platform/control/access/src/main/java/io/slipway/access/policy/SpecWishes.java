@@ -42,6 +42,7 @@ public final class SpecWishes {
     private void container(ContainerTemplate container) {
         Container.Docker image = container.image();
         wishes.image(container.paths().engine() + "/image", image == null ? null : image.image());
+        wishes.addIf(container.added().buildImages(), container.paths().task() + "/buildImages", Power.BUILD_IMAGES);
         if (template.isGroup()) {
             privileges(container);
             limits(container);

@@ -35,6 +35,7 @@ public final class TaskWishes {
         wishes.priority(
                 "labels." + TaskPriority.LABEL,
                 TaskPriority.of(task).stream().mapToInt(TaskPriority::level).findFirst());
+        wishes.addIf(task.buildsImages(), "labels." + TaskInfo.BUILD_IMAGES_LABEL, Power.BUILD_IMAGES);
         ExecutorInfo executor = task.executor();
         double memory = Revocable.plain(task.resources()).amount(Resources.MEM);
         if (executor != null) {

@@ -49,6 +49,10 @@ final class ContainerTasks {
         ContainerTemplate.Program program = container.program();
         Map<String, String> given = new HashMap<>(spec.labels());
         given.putAll(container.labels());
+        given.remove(TaskInfo.BUILD_IMAGES_LABEL); // rules, policies and placement only know the field
+        if (container.added().buildImages()) {
+            given.put(TaskInfo.BUILD_IMAGES_LABEL, "true");
+        }
         this.template = template;
         this.container = container;
         this.isolation = new Isolation(template, container, digests);

@@ -145,6 +145,9 @@ record AgentTasks(String frontDoor, String pool, String prefix) {
         if (setup.image().isEmpty()) { // an image has its own Java
             labels.put(TaskInfo.JDK_LABEL, setup.jdk());
         }
+        if (setup.buildImages()) {
+            labels.put(TaskInfo.BUILD_IMAGES_LABEL, "true");
+        }
         labels.put(TaskInfo.DOOR_LABEL, "agent");
         labels.put("JENKINS_CONTROLLER", pendingAgent.controller());
         labels.put("JENKINS_TEMPLATE", pendingAgent.template().name());

@@ -25,6 +25,7 @@ final class TemplateReader {
             "image",
             "env",
             "cache",
+            "build_images",
             "tools",
             "jdk",
             "jvm_options",
@@ -125,6 +126,14 @@ final class TemplateReader {
                 jdk.matches("([0-9]{1,3}(-[0-9]{0,3})?)?"),
                 where + "jdk is '" + jdk
                         + "', expected versions such as 21- or 17-21, or an empty text for what the controller needs");
+        JsonNode builds = json.path("build_images");
+        problems.check(
+                builds.isBoolean() || !json.hasNonNull("build_images"),
+                where + "build_images is " + builds + ", expected true or false");
+        problems.check(
+                !builds.booleanValue() || image.isEmpty(),
+                where
+                        + "build_images uses the buildah of the machine, so it cannot be combined with image; remove one of them");
         return new Template.Setup(
                 texts(json.path("env")),
                 (long) number(json, "cache", 0, 0, 1e9),
@@ -132,7 +141,8 @@ final class TemplateReader {
                 jdk,
                 json.path("jvm_options").asText(""),
                 image,
-                texts(json.path("attributes")));
+                texts(json.path("attributes")),
+                builds.booleanValue());
     }
 
     private static Map<String, String> texts(JsonNode json) {

@@ -39,7 +39,7 @@ class ShortagesTest {
                 "big",
                 Set.of(),
                 new Template.Size(cpus, mem, disk),
-                new Template.Setup(Map.of(), cache, List.of(), "17-", "", "", Map.of()),
+                new Template.Setup(Map.of(), cache, List.of(), "17-", "", "", Map.of(), false),
                 0,
                 1,
                 Duration.ZERO,

@@ -1,5 +1,6 @@
 package io.slipway.topology.network.kernel;
 
+import io.slipway.mesosapi.SubordinateIds;
 import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.resources.Value;
 import io.slipway.topology.network.plan.Cidr;
@@ -87,6 +88,7 @@ final class FilterChains {
         put.accept("RANGE", site.plan().settings().range());
         put.accept("PROXIES", "127.1.0.0-127.254.255.255");
         put.accept("TASK_PORTS", taskPorts(site.plan()));
+        put.accept("ID_BLOCK", "0x" + Integer.toHexString(-SubordinateIds.COUNT));
         put.accept("TEAM_USERS", Party.FIRST_UID + "-" + Party.LAST_UID);
         put.accept("SENDER", Marks.SENDER);
         put.accept("DETOUR", Marks.DETOUR);

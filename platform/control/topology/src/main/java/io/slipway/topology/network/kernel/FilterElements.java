@@ -1,11 +1,13 @@
 package io.slipway.topology.network.kernel;
 
+import io.slipway.mesosapi.SubordinateIds;
 import io.slipway.topology.network.plan.Audience;
 import io.slipway.topology.network.plan.Party;
 import io.slipway.topology.network.plan.TeamMode;
 import io.slipway.topology.network.plan.Tenant;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,11 +46,15 @@ final class FilterElements {
         return Marks.inside(site.mode(), sender);
     }
 
+    /** With the ids that the steps of its image builds have, which would otherwise count as the node. */
     private void addUser(int uid, boolean closed) {
+        Optional<SubordinateIds> range = SubordinateIds.of(uid);
+        range.ifPresent(ids -> add("map user_senders", ids.first() + " : " + mark(Party.idOf(uid))));
         add("map user_senders", uid + " : " + mark(Party.idOf(uid)));
         if (closed) {
             teams.add(Party.idOf(uid));
             add("map user_servers", uid + " : goto team_" + Party.idOf(uid));
+            range.ifPresent(ids -> add("map user_servers", ids.first() + " : goto team_" + Party.idOf(uid)));
         }
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AgentLifecycle(Timeouts timeouts) {
     private static final Duration KILL_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration IMAGE_BUILDER_LIFE = Duration.ofHours(1);
 
     /**
      * Starts the removal of an agent if it has to be removed.
@@ -45,6 +46,8 @@ record AgentLifecycle(Timeouts timeouts) {
                     now);
         } else if (template != null && template.oneShot() && !agent.builds.isEmpty()) {
             agent.remove("it has run its only build", true, false, now);
+        } else if (template != null && isDueForTrimming(agent, template, now)) {
+            agent.remove("a new agent checks the size of its images", true, false, now);
         } else if (!agent.online
                 && !agent.temporarilyOffline
                 && agent.task != Task.WANTED
@@ -52,6 +55,14 @@ record AgentLifecycle(Timeouts timeouts) {
                 && isFresh(controller, now)) {
             reviewOffline(agent, latest(agent.taskSince, controller.reachableSince), now);
         }
+    }
+
+    /** Images are only deleted when a task starts, because no build needs them then. */
+    private static boolean isDueForTrimming(Agent agent, Template template, Instant now) {
+        return template.setup().buildImages()
+                && agent.online
+                && !agent.temporarilyOffline
+                && isElapsed(agent.taskSince, IMAGE_BUILDER_LIFE, now);
     }
 
     private boolean isFresh(@Nullable Controller controller, Instant now) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.jenkins.pool;
 
+import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.universe.framework.Machine;
 import io.slipway.universe.framework.Sharing;
@@ -78,6 +79,7 @@ public record Template(
      * @param jvmOptions further options of the agent's JVM
      * @param image the container image that it runs in; empty for a plain process
      * @param machine attributes that its machine must have
+     * @param buildImages whether its builds can use buildah
      */
     public record Setup(
             Map<String, String> env,
@@ -86,23 +88,26 @@ public record Template(
             String jdk,
             String jvmOptions,
             String image,
-            Map<String, String> machine) {
+            Map<String, String> machine,
+            boolean buildImages) {
         /** The default environment. */
-        public static final Setup DEFAULT = new Setup(Map.of(), 0, List.of(), "", "", "", Map.of());
+        public static final Setup DEFAULT = new Setup(Map.of(), 0, List.of(), "", "", "", Map.of(), false);
 
         /** Returns a copy with this container image. */
         public Setup withImage(String newImage) {
-            return new Setup(env, cacheMb, tools, jdk, jvmOptions, newImage, machine);
+            return new Setup(env, cacheMb, tools, jdk, jvmOptions, newImage, machine, buildImages);
         }
 
         /** Returns a copy that requires these attributes. */
         public Setup withMachine(Map<String, String> newMachine) {
-            return new Setup(env, cacheMb, tools, jdk, jvmOptions, image, newMachine);
+            return new Setup(env, cacheMb, tools, jdk, jvmOptions, image, newMachine, buildImages);
         }
 
         /** Returns a copy with these Java versions, unless it already has some. */
         Setup withDefaultJdk(String versions) {
-            return jdk.isEmpty() ? new Setup(env, cacheMb, tools, versions, jvmOptions, image, machine) : this;
+            return jdk.isEmpty()
+                    ? new Setup(env, cacheMb, tools, versions, jvmOptions, image, machine, buildImages)
+                    : this;
         }
 
         /** Copies the collections. */
@@ -112,11 +117,14 @@ public record Template(
             machine = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(machine));
         }
 
-        /** The attributes that its machine must have, with the engine for an image. */
+        /** The attributes that its machine must have, with the engine for an image and buildah for building one. */
         public Map<String, String> required() {
             Map<String, String> all = new LinkedHashMap<>(machine);
             if (!image.isEmpty()) {
                 all.put(TaskInfo.ENGINE_ATTRIBUTE, "docker");
+            }
+            if (buildImages) {
+                all.put(AgentFeature.BUILD_IMAGES.attribute(), AgentFeature.YES);
             }
             return all;
         }
@@ -176,7 +184,8 @@ public record Template(
         String shared = sharing.priority() == null && !sharing.revocable()
                 ? ""
                 : sharing.priority() + " " + sharing.revocable() + " " + sharing.notice();
-        UUID digest = UUID.nameUUIDFromBytes((fields + shared).getBytes(StandardCharsets.UTF_8));
+        String builds = setup.buildImages ? " builds images" : "";
+        UUID digest = UUID.nameUUIDFromBytes((fields + shared + builds).getBytes(StandardCharsets.UTF_8));
         return new Version(digest.toString(), size.cpus / executors);
     }
 
