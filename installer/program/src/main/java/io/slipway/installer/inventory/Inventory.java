@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param names who uses the DNS servers of the cluster; empty if not set
  * @param network the settings of the container network that the file has
  * @param docker the engine to install on the agents; empty for none
+ * @param buildah whether to install it on the agents
  */
 public record Inventory(
         String clusterName,
@@ -45,6 +46,7 @@ public record Inventory(
         Optional<Certificate> certificate,
         List<String> resolvers,
         Optional<Docker> docker,
+        boolean buildah,
         Optional<Names> names,
         NetworkSettings network) {
     /** The installer's service account in clusters with a login. */
@@ -132,6 +134,7 @@ public record Inventory(
                 certificate,
                 resolvers,
                 docker,
+                buildah,
                 users,
                 network);
     }

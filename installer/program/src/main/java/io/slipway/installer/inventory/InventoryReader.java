@@ -138,6 +138,7 @@ public final class InventoryReader {
                 certificate(),
                 texts(Key.RESOLVERS, "an IP address", Addresses::isIp),
                 docker(),
+                flag(Key.BUILDAH).orElse(false),
                 flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
                 network());
     }

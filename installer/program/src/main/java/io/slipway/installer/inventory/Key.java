@@ -129,6 +129,13 @@ public enum Key {
             "`host:port`, or networks such as `10.0.0.0/16`",
             "none",
             "Registries that the engines of `docker: true` may use without TLS."),
+    BUILDAH(
+            "buildah",
+            "",
+            "true or false",
+            "`false`",
+            "Whether to install buildah and runc on the agents, from the packages of their system, so that teams can"
+                    + " build images. `uninstall` leaves them."),
     DNS(
             "dns",
             "",

@@ -63,6 +63,9 @@ public final class DesiredState {
         }
         if (node.spec().runsTasks()) {
             inventory.docker().map(this::engine).ifPresent(items::add);
+            if (inventory.buildah()) {
+                items.add(new Item.Buildah());
+            }
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
         items.add(new Item.Resolver(inventory.dns() ? nameServers(node) : List.of()));
@@ -125,6 +128,9 @@ public final class DesiredState {
         }
         if (role.equals("agent")) { // it looks for an engine when it starts
             inventory.docker().map(this::engine).ifPresent(all::add);
+            if (inventory.buildah()) {
+                all.add(new Item.Buildah());
+            }
         }
         all.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));
         return new Item.Service(Layout.unit(role), Item.digest(all));

@@ -241,6 +241,34 @@ public sealed interface Item {
         }
     }
 
+    /** Buildah, with a runtime for the steps of its builds. */
+    record Buildah() implements Item {
+        @Override
+        public Kind kind() {
+            return Kind.ENGINE;
+        }
+
+        @Override
+        public String name() {
+            return "buildah";
+        }
+
+        @Override
+        public String fingerprint() {
+            return "installed";
+        }
+
+        @Override
+        public String look() {
+            return "look_buildah";
+        }
+
+        @Override
+        public String make() {
+            return "make_buildah " + Layout.PROXY;
+        }
+    }
+
     /**
      * The name servers that a host asks first.
      *

@@ -195,6 +195,24 @@ make_engine() { # PROXY_BASE64 <BASE64: a reload applies the settings, a restart
     sed -n 1p "$R$engine_proxy" 2>/dev/null | base64 | make_file "$engine_proxy.started" root 600
 }
 
+# Docker's own packages have a runc too, and conflict with that of the system.
+missing_for_builds() { for program in buildah runc; do command -v "$program" >/dev/null 2>&1 || echo "$program"; done; }
+look_buildah() { if [ -z "$(missing_for_builds)" ]; then echo installed; else echo absent; fi; }
+make_buildah() ( # PROXY_FILE
+  if [ -f "$R$1" ]; then set -a; . "$R$1"; set +a; fi
+  # shellcheck disable=SC2046 # one word for each package
+  set -- $(missing_for_builds)
+  [ $# -gt 0 ] || exit 0
+  if command -v apt-get >/dev/null 2>&1; then
+    apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 --no-remove install "$@"
+  elif manager=$(command -v dnf || command -v yum); then
+    "$manager" -y install "$@"
+  fi </dev/null
+  [ -n "$(missing_for_builds)" ] || exit 0
+  echo "cannot install $* from the packages of this system; install that yourself, or remove 'buildah: true'" >&2
+  exit 1
+)
+
 # The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
 resolv=$R/etc/resolv.conf
 resolv_before=$R/etc/resolv.conf.before-slipway

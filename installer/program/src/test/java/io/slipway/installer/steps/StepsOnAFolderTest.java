@@ -424,6 +424,34 @@ class StepsOnAFolderTest {
     }
 
     @Test
+    void installsWhatImageBuildsLackThroughTheProxyAndThenRestartsTheAgent() throws IOException {
+        String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\nhttp-proxy: http://proxy.example:3128\n";
+        perform(plan(desired(yaml, archive)), archive);
+        List<Item> wanted = desired(yaml + "buildah: true", archive);
+        assertThat(wanted).contains(new Item.Buildah());
+        assertThat(plan(wanted))
+                .extracting(step -> step.item().name())
+                .contains(Layout.unit("agent"))
+                .doesNotContain(Layout.unit("master"));
+        Path programs = Files.createDirectory(folder.resolve("programs"));
+        String script = """
+                PATH=%1$s; : >%1$s/runc; /bin/chmod +x %1$s/runc
+                printf '#!/bin/sh\\necho "$http_proxy $*"; [ $2 = update ] || /bin/cp %%s %1$s' "%2$s" >%1$s/apt-get
+                /bin/chmod +x %1$s/apt-get; look_buildah; %3$s; look_buildah""";
+        Scripts scripts = new Scripts(root.toString(), TIMEOUT);
+        Path program = Files.copy(Path.of("/bin/sh"), folder.resolve("buildah"));
+        String make = new Item.Buildah().make();
+
+        assertThat(host.run(scripts.plain(script.formatted(programs, "missing", make)), TIMEOUT)
+                        .err())
+                .contains("cannot install buildah from the packages");
+        assertThat(host.run(scripts.plain(script.formatted(programs, program, make)), TIMEOUT)
+                        .out())
+                .startsWith("absent\nhttp://proxy.example:3128 -q update\n")
+                .endsWith("--no-remove install buildah\ninstalled\n");
+    }
+
+    @Test
     void theEngineIsInstalledThroughTheProxy() throws IOException {
         perform(
                 plan(desired(
