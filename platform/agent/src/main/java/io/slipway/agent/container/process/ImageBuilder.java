@@ -26,7 +26,8 @@ record ImageBuilder(Path program, Optional<String> lack) {
     /** Buildah keeps files there under fixed names, and new files of these tasks are open to others. */
     private static final List<Path> TEMPORARY = List.of(Path.of("/tmp"), Path.of("/var/tmp"), Path.of("/dev/shm"));
 
-    private static final int NOBODY = 65_534;
+    /** Follows the ids of the last team. Every process of the trial's user could take its ids, so there must be none. */
+    private static final long TRIAL_UID = 0xE530_0000L;
 
     /** Installs the script, and tries it. */
     static ImageBuilder detect(Path programs, TaskIsolation.Level level) throws IOException {
@@ -46,7 +47,7 @@ record ImageBuilder(Path program, Optional<String> lack) {
             return Optional.of("the program " + missing.get() + " is missing; install it and restart the agent");
         }
         List<String> trial = new ArrayList<>(List.of("env", "PATH=" + Programs.PATH));
-        trial.addAll(enter(program, NOBODY, new SubordinateIds(NOBODY + 1)));
+        trial.addAll(enter(program, TRIAL_UID, new SubordinateIds(TRIAL_UID + 1)));
         trial.add("true");
         return TaskUsers.run(trial.toArray(String[]::new)).isPresent()
                 ? Optional.empty()
@@ -54,7 +55,7 @@ record ImageBuilder(Path program, Optional<String> lack) {
                         + " user.max_user_namespaces, and in a container the capability SYS_PTRACE");
     }
 
-    private static List<String> enter(Path program, int uid, SubordinateIds ids) {
+    private static List<String> enter(Path program, long uid, SubordinateIds ids) {
         return List.of(
                 "/bin/sh",
                 program.toString(),

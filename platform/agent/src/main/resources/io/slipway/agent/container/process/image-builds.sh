@@ -55,11 +55,20 @@ trim() { # UID MIB
     for other in *; do
         [ "$other" = "$1" ] || [ "$other" = lock ] || rm -rf "./$other"
     done
-    [ -d "$1" ] || return 0
-    used=$(du -smx .. | cut -f1)
-    [ $((used * 5)) -gt $(($2 * 4)) ] || return 0
-    say "the cache has $used of $2 MiB, so its images are deleted; a larger volume keeps them longer"
-    mv "$1" full && rm -rf full
+    # A copy of the volume may lack the attributes with which a layer hides files of the one below.
+    origin=$(stat -c '%i %W' lock)
+    if [ -d "$1" ]; then
+        used=$(du -smx .. | cut -f1)
+        if [ "$(cat lock)" != "$origin" ]; then
+            say "the cache was copied from another volume, so its images are deleted"
+        elif [ $((used * 5)) -gt $(($2 * 4)) ]; then
+            say "the cache has $used of $2 MiB, so its images are deleted; a larger volume keeps them longer"
+        else
+            return 0
+        fi
+        mv "$1" old && rm -rf old || return
+    fi
+    echo "$origin" >lock
 }
 
 # Prints the driver. Overlay needs Linux 5.11, and does not work on all file systems.

@@ -312,7 +312,7 @@ final class FakeCluster implements SchedulerGateway {
                         name,
                         "jenkins",
                         free,
-                        Attributes.parse("jdk:{17,21}"));
+                        Attributes.parse("jdk:{17,21};build-images:yes"));
                 offers.put(id, offer);
                 made.add(offer);
             }

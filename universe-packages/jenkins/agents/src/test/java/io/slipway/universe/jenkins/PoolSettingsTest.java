@@ -49,6 +49,25 @@ class PoolSettingsTest {
     }
 
     @Test
+    void buildingImagesNeedsAMachineThatCanAndNoImage() {
+        Map<String, String> environment = new HashMap<>(GOOD);
+        environment.put("JENKINS_TEMPLATES", "[{\"name\":\"a\",\"build_images\":true}]");
+        assertThat(PoolSettings.of(new Environment(environment))
+                        .templates()
+                        .get(0)
+                        .setup()
+                        .required())
+                .isEqualTo(Map.of("build-images", "yes"));
+
+        environment.put(
+                "JENKINS_TEMPLATES",
+                "[{\"name\":\"a\",\"build_images\":true,\"image\":\"b\"},{\"name\":\"c\",\"build_images\":\"yes\"}]");
+        assertThatThrownBy(() -> PoolSettings.of(new Environment(environment)))
+                .hasMessageContainingAll(
+                        "cannot be combined with image", "build_images is \"yes\", expected true or false");
+    }
+
+    @Test
     void reportsAllProblemsAtOnce() {
         Map<String, String> bad = Map.of(
                 "JENKINS_CONTROLLERS", "[{\"name\":\"a\",\"url\":\"ftp://x\",\"dialect\":\"bamboo\"}]",

@@ -133,6 +133,19 @@ class RunningBuildsTest extends SimulatedPool {
         assertAllSucceed(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void onlyAnAgentThatBuildsImagesIsReplacedAfterAnHourAndItsBuild(boolean images) {
+        restartPool(TEMPLATES.replace("\"labels\":[\"jdk17\"]", "\"labels\":[\"jdk17\"],\"build_images\":" + images));
+        jenkins.build("long", "linux", ofMinutes(65));
+        run(ofMinutes(66));
+        jenkins.build("next", "linux", ofSeconds(1));
+        run(ofSeconds(20));
+        assertThat(jenkins.done.get(1).node().equals(jenkins.done.get(0).node()))
+                .isEqualTo(!images);
+        assertAllSucceed(2);
+    }
+
     @Test
     void buildThatAnIdleAgentDoesNotTakeGetsAnotherAndThenAReason() {
         jenkins.restricted.add("picky");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.SubordinateIds;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.resources.PortRange;
@@ -254,6 +255,28 @@ class AgentNetworkTest {
         assertThat(nodes)
                 .allSatisfy(
                         node -> assertThat(node.network().health().problems()).isEmpty());
+    }
+
+    @Test
+    void theStepsOfAnImageBuildCountAsTheirTeam() throws Exception {
+        for (int i = 0; i < 4; i++) {
+            launch(i % 2, i < 2 ? SHOP : BANK, Kind.PROCESS);
+        }
+        apply(TeamMode.CLOSED);
+        Lab.Place host = nodes.get(0).place();
+        for (Party team : List.of(SHOP, BANK)) {
+            SubordinateIds ids = SubordinateIds.of(team.uid()).orElseThrow();
+            int port = team.equals(SHOP) ? 12_000 : 12_002;
+            lab.serve(host.as(ids.first() + 1000), port, port + 1);
+            for (long id : List.of(ids.first(), ids.last())) {
+                assertThat(lab.ask(host.as(id), targets(any -> true)).keySet())
+                        .containsExactlyInAnyOrderElementsOf(
+                                targets(work -> work.team().equals(team)));
+            }
+            assertThat(works.stream().filter(work -> reaches(work.place(), "198.51.100.1:" + port)))
+                    .contains(works.get(team.equals(SHOP) ? 0 : 2))
+                    .allMatch(work -> work.team().equals(team));
+        }
     }
 
     @Test

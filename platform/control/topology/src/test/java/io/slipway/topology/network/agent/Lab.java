@@ -32,7 +32,7 @@ final class Lab implements AutoCloseable {
             return Stream.concat(prefix.stream(), Stream.of(words)).toList();
         }
 
-        Place as(int uid) {
+        Place as(long uid) {
             return new Place(pid, command("setpriv", "--reuid=" + uid, "--regid=" + uid, "--clear-groups"));
         }
 
