@@ -50,7 +50,7 @@ public final class ImageBuild {
               cpus: 2
               mem: 2048
               buildImages: true
-              volumes: [{containerPath: cache, mode: RW, named: {name: layers, size: 4096}}]
+              volumes: [{containerPath: cache, mode: RW, named: {name: layers, size: 4096, shared: true}}]
               cmd: |'; sed 's/^/    /' build.sh; } >job.yaml
             "$0" job add --file job.yaml
             printf '[storage]\\ndriver = "overlay"\\ngraphroot = "%s/layers"\\nrunroot = "%s/run"\\n' "$PWD" "$PWD" >storage.conf

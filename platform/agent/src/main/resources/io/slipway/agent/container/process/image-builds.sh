@@ -8,6 +8,7 @@
 #                                                      "cache" unless its size MIB is 0
 #
 # Only enter runs as root of the machine, and it touches no file of the task.
+# shellcheck disable=SC2015,SC2016,SC3013 # any step may fail; $0 is for another shell; all shells of Linux have -ef
 
 system_path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
@@ -30,11 +31,11 @@ enter() { # UID FIRST COUNT PROGRAM...
     $as_user --inh-caps=+sys_admin --ambient-caps=+sys_admin unshare --user sleep 600 >/dev/null &
     holder=$!
     while [ "/proc/$holder/ns/user" -ef /proc/self/ns/user ] && [ -e "/proc/$holder/ns/mnt" ]; do sleep 0.005; done
-    { printf '%s\n' "$map" >"/proc/$holder/uid_map" && printf '%s\n' "$map" >"/proc/$holder/gid_map" &&
+    # The kernel takes only one write, and the printf of bash makes one for each line.
+    { env printf '%s\n' "$map" >"/proc/$holder/uid_map" && env printf '%s\n' "$map" >"/proc/$holder/gid_map" &&
         command exec 6<"/proc/$holder/ns/user"; } 2>/dev/null
     failed=$?
-    $as_user sh -c 'kill -s KILL "$0"' "$holder" 2>/dev/null
-    wait "$holder" 2>/dev/null
+    { $as_user sh -c 'kill -s KILL "$0"' "$holder"; wait "$holder"; } 2>/dev/null
     [ "$failed" = 0 ] ||
         fail "cannot create a user namespace with several ids; check the sysctl user.max_user_namespaces of this node"
     exec $as_user nsenter --user=/proc/self/fd/6 --preserve-credentials unshare --mount --propagation slave "$@"
@@ -95,7 +96,7 @@ configure() { # UID MIB: in a subshell
         if flock -n -x 9; then trim "$1" "$2" || return; fi
         flock -s 9 || return
     fi
-    mkdir -p "$1" && mkdir -p -m 700 "$own/run" && chosen=$(driver "$PWD/$1") || return
+    mkdir -p "$1" "$own/run" && chmod 700 "$own/run" && chosen=$(driver "$PWD/$1") || return
     root=$(toml "$PWD/$1")
     printf '[storage]\ndriver = "%s"\ngraphroot = %s\nrootless_storage_path = %s\nrunroot = %s\n' \
         "$chosen" "$root" "$root" "$(toml "$own/run/containers")" >"$own/storage.conf" || return

@@ -199,6 +199,23 @@ class ImageBuilderTest {
     }
 
     @Test
+    void mapsTheIdsAlsoWhereTheShellIsBash() {
+        String script = fixture.work.resolve("bin/image-builds.sh").toString();
+
+        assertThat(Commands.run(
+                        "bash",
+                        "--posix",
+                        script,
+                        "enter",
+                        "99911",
+                        "3839295488",
+                        "65536",
+                        "cat",
+                        "/proc/self/gid_map"))
+                .containsIgnoringWhitespaces("0 99911 1 1 3839295488 65536");
+    }
+
+    @Test
     void refusesAnotherUserAndAnAgentThatCannotMount() throws Exception {
         assertThatThrownBy(() -> fixture.launch(spec("daemon", SHOP, WITH_CACHE, "true")))
                 .hasStackTraceContaining("cannot build images as the user 'daemon'");
