@@ -28,7 +28,8 @@ public record Owner(int uid, int gid) {
     /**
      * Makes this the owner of the folder and everything in it. Symbolic links are not followed, even if a task replaces
      * a folder by one at the same time. Files with a hard link elsewhere are skipped, because they may be shared with a
-     * cache. So are those that a team has already, also by its {@link SubordinateIds}. The folder itself is last, so that the user cannot replace files in it before all is done.
+     * cache. So are those that a team has already, also by its {@link SubordinateIds}. The folder itself is last,
+     * so that the user cannot replace files in it before all is done.
      */
     public void give(Path folder) throws IOException {
         UserPrincipalLookupService accounts = folder.getFileSystem().getUserPrincipalLookupService();

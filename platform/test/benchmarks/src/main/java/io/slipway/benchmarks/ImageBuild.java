@@ -53,7 +53,8 @@ public final class ImageBuild {
               volumes: [{containerPath: cache, mode: RW, named: {name: layers, size: 4096, shared: true}}]
               cmd: |'; sed 's/^/    /' build.sh; } >job.yaml
             "$0" job add --file job.yaml
-            printf '[storage]\\ndriver = "overlay"\\ngraphroot = "%s/layers"\\nrunroot = "%s/run"\\n' "$PWD" "$PWD" >storage.conf
+            printf '[storage]\\ndriver = "overlay"\\ngraphroot = "%s/layers"\\n' "$PWD" >storage.conf
+            printf 'runroot = "%s/run"\\n' "$PWD" >>storage.conf
             printf '[containers]\\nnetns = "host"\\n[engine]\\nruntime = "runc"\\n' >containers.conf
             """;
 

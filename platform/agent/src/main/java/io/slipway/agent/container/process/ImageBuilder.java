@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Starts processes that build images with buildah, by {@code image-builds.sh}. A confined one gets a user namespace with
- * its team's {@link SubordinateIds}. One that runs as root has all ids already. Blocks.
+ * Starts processes that build images with buildah, by {@code image-builds.sh}. A confined one gets a user namespace
+ * with its team's {@link SubordinateIds}. One that runs as root has all ids already. Blocks.
  *
  * @param lack why this agent cannot do it; empty if it can
  */
@@ -26,7 +26,7 @@ record ImageBuilder(Path program, Optional<String> lack) {
     /** Buildah keeps files there under fixed names, and new files of these tasks are open to others. */
     private static final List<Path> TEMPORARY = List.of(Path.of("/tmp"), Path.of("/var/tmp"), Path.of("/dev/shm"));
 
-    /** Follows the ids of the last team. Every process of the trial's user could take its ids, so there must be none. */
+    /** After the ids of the last team. Any other process of this user could take the ids of the trial. */
     private static final long TRIAL_UID = 0xE530_0000L;
 
     /** Installs the script, and tries it. */

@@ -18,7 +18,8 @@ import { AtStake, StoredData } from '../parts/volumes.js';
 
 /** What agents find out about their machines by themselves. It would crowd the list. */
 const DETECTED = new Set([
-  'config-files', 'container-platform', 'jdk_fetch', 'named-volumes', 'process-mounts', 'process-networks', 'task-isolation',
+  'build-images', 'config-files', 'container-platform', 'jdk_fetch', 'named-volumes', 'process-mounts', 'process-networks',
+  'task-isolation',
 ]);
 
 const attributes = (node, without = new Set()) =>

@@ -132,8 +132,7 @@ final class TemplateReader {
                 where + "build_images is " + builds + ", expected true or false");
         problems.check(
                 !builds.booleanValue() || image.isEmpty(),
-                where
-                        + "build_images uses the buildah of the machine, so it cannot be combined with image; remove one of them");
+                where + "build_images uses the machine's buildah and cannot be combined with image; remove one");
         return new Template.Setup(
                 texts(json.path("env")),
                 (long) number(json, "cache", 0, 0, 1e9),
