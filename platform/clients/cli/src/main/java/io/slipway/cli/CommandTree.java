@@ -2,6 +2,10 @@ package io.slipway.cli;
 
 import io.slipway.cli.alert.AlertCommand;
 import io.slipway.cli.app.AppCommand;
+import io.slipway.cli.apply.ApplyCommand;
+import io.slipway.cli.apply.ExportCommand;
+import io.slipway.cli.apply.FolderCommand;
+import io.slipway.cli.apply.PreviewCommand;
 import io.slipway.cli.auth.AuditCommand;
 import io.slipway.cli.auth.AuthCommand;
 import io.slipway.cli.backup.BackupCommand;
@@ -107,6 +111,10 @@ public final class CommandTree {
         nouns.put("pod", PodCommand.class);
         nouns.put("group", GroupCommand.class);
         nouns.put("deploy", DeployCommand.class);
+        nouns.put("apply", ApplyCommand.class);
+        nouns.put("export", ExportCommand.class);
+        nouns.put("folder", FolderCommand.class);
+        nouns.put("preview", PreviewCommand.class);
         nouns.put("validate", ValidateCommand.class);
         nouns.put("import", ImportCommand.class);
         nouns.put("deployment", DeploymentCommand.class);

@@ -10,9 +10,11 @@ import picocli.CommandLine.Help;
 /** The list of commands in {@code slipway --help}: in groups, with the daily ones first. */
 final class Headings {
     private static final List<Group> GROUPS = List.of(
-            new Group("Daily work", "status deploy validate app pod job release package open"),
+            new Group("Daily work", "status deploy apply validate app pod job release package open"),
             new Group("Finding a cause", "health events history top capacity port-forward diagnose"),
-            new Group("More for apps", "group deployment secret volume import image network vip edge"),
+            new Group(
+                    "More for apps",
+                    "group deployment secret volume import export folder preview image network vip edge"),
             new Group("Data and builds", "service pipeline spark ci"),
             new Group("Starting a cluster", "up demo install master agent config restore bundle"),
             new Group("Running a cluster", "node backup alert team quota policy auth audit"),

@@ -43,6 +43,18 @@ public final class MasterRules implements DefinitionRules {
     }
 
     @Override
+    public Json storedJob(Json definition) {
+        JobJson.Read read = JobJson.job(tree(definition), null);
+        return Json.parse(JobJson.write(read.job()).toString())
+                .with(
+                        "schedules",
+                        Json.parse(read.schedules().stream()
+                                .map(JobJson::write)
+                                .toList()
+                                .toString()));
+    }
+
+    @Override
     public List<Violation> checkPolicy(Json policy) {
         return broken(() -> ReleasePolicy.read(tree(policy)));
     }

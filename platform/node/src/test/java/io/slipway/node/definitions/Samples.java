@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
-import io.slipway.jobs.definition.JobJson;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.PodJson;
 import io.slipway.marathonapi.PodSpecs;
+import io.slipway.node.command.MasterRules;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.testing.SourceTree;
 import io.slipway.yaml.YamlReader;
@@ -55,14 +55,7 @@ final class Samples {
         JsonNode tree = AppRequests.parse(definition.toString().getBytes(StandardCharsets.UTF_8));
         try {
             if (kind == Kind.JOB) {
-                JobJson.Read read = JobJson.job(tree, null);
-                return Json.parse(JobJson.write(read.job()).toString())
-                        .with(
-                                "schedules",
-                                Json.parse(read.schedules().stream()
-                                        .map(JobJson::write)
-                                        .toList()
-                                        .toString()));
+                return new MasterRules().storedJob(definition);
             }
             JsonNode written = kind == Kind.POD
                     ? PodJson.write(PodSpecs.read(tree, null).pod())

@@ -17,6 +17,7 @@ import io.slipway.compose.group.Translation;
 import io.slipway.runtime.text.SourceText;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class ComposeDeployment {
     private final Translation translation;
     private final Request request;
     private final ProjectFolder folder;
+    private final Set<Build> builds = new LinkedHashSet<>();
 
     /**
      * What the user has asked for.
@@ -119,7 +121,18 @@ public final class ComposeDeployment {
         }
     }
 
+    /** The images that a deployment builds. */
+    public List<Build> builds() {
+        return List.copyOf(builds);
+    }
+
+    /** The apps whose services are gone. */
+    public List<String> orphans() {
+        return List.copyOf(translation.orphans());
+    }
+
     private ImageFacts unbuilt(Build build, Optional<String> registry) {
+        builds.add(build);
         if (registry.isEmpty() && !facts.local()) {
             throw build.place()
                     .wrong("the agents need a registry for built images; run 'slipway package"

@@ -46,6 +46,16 @@ public final class ComposeOptions {
             description = "Fail if anything would differ from what the file says, such as an unknown field.")
     private boolean strict;
 
+    /** Options that come from a file. */
+    public static ComposeOptions of(String group, List<Path> envFiles, List<String> profiles, List<String> hosts) {
+        ComposeOptions options = new ComposeOptions();
+        options.group = group;
+        options.envFiles = envFiles;
+        options.profiles = profiles;
+        options.hosts = hosts;
+        return options;
+    }
+
     /** Whether the user wants warnings to be errors. That is for all kinds of files. */
     public boolean isStrict() {
         return strict;

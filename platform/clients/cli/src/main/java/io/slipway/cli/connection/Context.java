@@ -72,6 +72,11 @@ public record Context(
                 UrlTransport::new);
     }
 
+    /** The same with another output. */
+    public Context with(Terminal other) {
+        return new Context(other, in, environment, clock, pause, transports);
+    }
+
     /** The same with another token. */
     Context withToken(String token) {
         Map<String, String> more = new HashMap<>(environment);

@@ -48,10 +48,10 @@ final class FieldCheck {
     }
 
     /** Returns the document without units, and without the fields that are only for editors and YAML's anchors. */
-    Json check(Json document, Kind kind) {
+    Json check(Json document, Shape shape) {
         Map<String, Json> fields = new LinkedHashMap<>(document.fields());
         fields.keySet().removeIf(name -> name.equals("$schema") || name.startsWith("x-"));
-        return value(Json.object(fields), kind.shape(), FieldPath.ROOT, false);
+        return value(Json.object(fields), shape, FieldPath.ROOT, false);
     }
 
     /** The alternative of a shape that a value has. */

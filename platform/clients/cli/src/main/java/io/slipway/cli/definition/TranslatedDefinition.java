@@ -21,7 +21,7 @@ public record TranslatedDefinition(
     /** Checks and translates it. */
     public static TranslatedDefinition of(Json written, Kind kind) {
         List<Fault> faults = new ArrayList<>();
-        Draft draft = new Draft(new FieldCheck(faults).check(written, kind), faults);
+        Draft draft = new Draft(new FieldCheck(faults).check(written, kind.shape()), faults);
         FieldPath policy = FieldPath.ROOT.below(RELEASE);
         Json release = kind != Kind.JOB && draft.get(policy).isObject() ? draft.take(policy) : Json.MISSING;
         for (Member member : Member.of(written, kind)) {

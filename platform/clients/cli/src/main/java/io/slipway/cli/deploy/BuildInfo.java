@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param buildUrl the URL of the build that released it
  * @param artifactSha256 the SHA-256 of the build artifact, in hexadecimal
  */
-record BuildInfo(Optional<String> commit, Optional<String> buildUrl, Optional<String> artifactSha256) {
+public record BuildInfo(Optional<String> commit, Optional<String> buildUrl, Optional<String> artifactSha256) {
     /** Reads the labels of a version. */
     static BuildInfo of(Map<String, String> labels) {
         return new BuildInfo(
@@ -49,7 +49,7 @@ record BuildInfo(Optional<String> commit, Optional<String> buildUrl, Optional<St
     }
 
     /** The first digits of a commit or digest. */
-    static String shortened(String hex) {
+    public static String shortened(String hex) {
         return hex.matches("[0-9a-fA-F]{13,}") ? hex.substring(0, 12) : hex;
     }
 }

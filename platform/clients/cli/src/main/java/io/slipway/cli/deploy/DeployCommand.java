@@ -7,10 +7,9 @@ import io.slipway.cli.compose.ComposeDeployment;
 import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.StrayFields;
 import io.slipway.cli.definition.TranslatedDefinition;
-import io.slipway.client.ClientException;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
@@ -19,7 +18,6 @@ import io.slipway.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,38 +57,17 @@ public final class DeployCommand extends ApiCommand {
             paramLabel = "FILE",
             description = "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
                     + " 'instances', the number of instances does not change. Apps of a group that are not in"
-                    + " the file are kept. Or a Compose file, or its folder; repeat it for"
+                    + " the file are named, and kept. Or a Compose file, or its folder; repeat it for"
                     + " files that override the first.")
     private List<String> files = List.of();
 
-    @Option(
-            names = "--var",
-            paramLabel = "NAME=VALUE",
-            description = "Variable. NAME alone takes the value from the environment. Repeatable.")
-    private List<String> variables = List.of();
-
-    @Option(
-            names = "--var-file",
-            paramLabel = "FILE",
-            description = "File with variables: one NAME=VALUE per line, or a JSON object. --var takes precedence.")
-    private List<Path> variableFiles = List.of();
+    @Mixin
+    private VariableOptions variables = new VariableOptions();
 
     @Option(
             names = "--auto-rollback",
             description = "Roll back to the previous version if the new one fails or is not live in time.")
     private boolean rollBack;
-
-    @Option(
-            names = "--commit",
-            paramLabel = "SHA",
-            description = "Git commit to record with the version. Default: $$GIT_COMMIT, as Jenkins sets it.")
-    private @Nullable String commit;
-
-    @Option(
-            names = "--build-url",
-            paramLabel = "URL",
-            description = "URL of the build to record with the version. Default: $$BUILD_URL, as Jenkins sets it.")
-    private @Nullable String buildUrl;
 
     @Option(
             names = "--artifact",
@@ -123,7 +100,9 @@ public final class DeployCommand extends ApiCommand {
             description = "Compose: where built images are pushed, such as ghcr.io/me. Default: the package registry.")
     private @Nullable String registry;
 
-    @Option(names = "--remove-orphans", description = "Compose: remove the apps of services that are gone.")
+    @Option(
+            names = "--remove-orphans",
+            description = "Remove the apps and pods that have left the group of the file. Their data stays.")
     private boolean removeOrphans;
 
     /** Made by the command tree. */
@@ -135,9 +114,22 @@ public final class DeployCommand extends ApiCommand {
     protected void run() {
         BuildInfo buildInfo = buildInfo();
         List<SourceText> texts = ComposeOptions.texts(context(), files);
+        Releaser releaser = new Releaser(
+                context(),
+                client(),
+                options,
+                new Releaser.Terms(url(), isClusterConfigured(), buildInfo, rollBack, json()));
         if (ComposeOptions.isCompose(texts.get(0))) {
-            releaseCompose(texts, buildInfo);
-        } else if (texts.size() > 1 || compose.isUsed() || registry != null || removeOrphans) {
+            releaser.release(
+                    new ComposeDeployment.Request(
+                            texts,
+                            variables.values(context(), buildInfo),
+                            compose,
+                            Optional.ofNullable(registry),
+                            removeOrphans,
+                            options.dryRun()),
+                    job);
+        } else if (texts.size() > 1 || compose.isUsed() || registry != null) {
             throw CommandException.usage("several files and the options for Compose need a Compose file, but "
                     + texts.get(0).name() + " has no 'services'.");
         } else {
@@ -153,65 +145,11 @@ public final class DeployCommand extends ApiCommand {
                 }
                 terminal().note("slipway: warning: " + text + " The field is ignored.");
             }
-            release(file.as(translated), buildInfo);
-        }
-    }
-
-    private void releaseCompose(List<SourceText> texts, BuildInfo buildInfo) {
-        Map<String, String> values =
-                values(buildInfo, Variables.ofOptions(variables, context().environment()));
-        ComposeDeployment deployment = new ComposeDeployment(
-                context(),
-                client(),
-                new ComposeDeployment.Request(
-                        texts, values, compose, Optional.ofNullable(registry), removeOrphans, options.dryRun()),
-                options.outageRetry(context(), isClusterConfigured())::retry);
-        if (deployment.isFirst()) {
-            options.expectRestarts();
-        }
-        try {
-            if (deployment.replacesApps()) {
-                deployment.removeReplaced();
+            releaser.release(file.as(translated), job);
+            if (translated.kind() == Kind.GROUP) {
+                new Orphans(context(), client())
+                        .handle(Specification.of(translated.json()), removeOrphans, options.dryRun());
             }
-            release(deployment.definition(), buildInfo);
-        } catch (ClientException e) {
-            throw deployment.explained(e);
-        } catch (CommandException e) {
-            if (List.of(ReleaseRunner.FAILED, ReleaseRunner.TIMED_OUT).contains(e.exitCode())) {
-                deployment.reportEnded();
-            } else if (e.exitCode() == ReleaseRunner.ROLLED_BACK && deployment.isFirst()) {
-                terminal().note("If a service is meant to run once and end, give it 'restart: on-failure'.");
-            }
-            throw e;
-        }
-        deployment.handleOrphans();
-        if (!options.dryRun()) {
-            deployment.reportPorts(json() ? terminal()::note : terminal()::line);
-        }
-    }
-
-    private void release(Definition definition, BuildInfo buildInfo) {
-        Specification desired = Specification.of(definition.json());
-        List<Json> jobs = JobSpecification.of(definition.json(), desired, job);
-        OutageRetry outageRetry = options.outageRetry(context(), isClusterConfigured());
-        try {
-            ReleaseRunner release = new ReleaseRunner(
-                    context(),
-                    client(),
-                    url(),
-                    options.request(desired, buildInfo, rollBack, json()).withJobs(jobs),
-                    outageRetry);
-            if (options.dryRun()) {
-                release.dryRun();
-            } else {
-                release.run();
-            }
-        } catch (ClientException e) {
-            if (e.status() == 400 || e.status() == 422) {
-                throw CommandException.usage("the cluster rejected the definition, and nothing was changed: "
-                        + definition.refusal(e, desired::written));
-            }
-            throw e;
         }
     }
 
@@ -223,25 +161,18 @@ public final class DeployCommand extends ApiCommand {
             throw CommandException.usage(
                     "--artifact-sha256 '" + artifactSha256 + "' is not a SHA-256; expected 64 hexadecimal digits.");
         }
-        return new BuildInfo(
-                option(commit, "GIT_COMMIT"),
-                option(buildUrl, "BUILD_URL"),
+        return variables.buildInfo(
+                context(),
                 artifact == null
                         ? Optional.ofNullable(artifactSha256).map(String::toLowerCase)
                         : Optional.of(sha256(artifact)));
     }
 
-    private Optional<String> option(@Nullable String option, String variable) {
-        return Optional.ofNullable(option == null ? context().environment().get(variable) : option)
-                .filter(value -> !value.isBlank())
-                .map(Definition::intact);
-    }
-
     private Definition definition(SourceText text, BuildInfo buildInfo) {
         String file = files.get(0);
         String name = file.equals("-") ? "standard input" : "'" + file + "'";
-        Map<String, String> given = Variables.ofOptions(variables, context().environment());
-        Map<String, String> values = values(buildInfo, given);
+        Map<String, String> given = variables.given(context());
+        Map<String, String> values = variables.values(context(), buildInfo);
         given.keySet().stream()
                 .filter(one -> !text.text().contains("${" + one + "}"))
                 .forEach(one -> terminal()
@@ -269,17 +200,6 @@ public final class DeployCommand extends ApiCommand {
                     + (set.isEmpty() ? "" : " (set are " + String.join(", ", set) + ")")
                     + "; $${NAME} is left for the shell of the task.");
         }
-    }
-
-    private Map<String, String> values(BuildInfo buildInfo, Map<String, String> given) {
-        Map<String, String> values = new LinkedHashMap<>(buildInfo.variables());
-        for (Path one : variableFiles) {
-            values.putAll(Variables.ofFile(
-                    Definition.text(context(), one.toString()),
-                    warnings -> terminal().note("slipway: warning: " + warnings + ".")));
-        }
-        values.putAll(given);
-        return values;
     }
 
     private static String sha256(Path file) {

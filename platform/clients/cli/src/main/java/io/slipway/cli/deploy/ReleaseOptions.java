@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of all commands that release something. */
-final class ReleaseOptions {
+public final class ReleaseOptions {
     /** Most programs that cannot start fail within this time. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
@@ -67,16 +67,23 @@ final class ReleaseOptions {
         return ofFile == null ? ReleaseField.of(Json.MISSING) : ofFile;
     }
 
-    private Duration timeout() {
+    /** The time limit of each release. */
+    public Duration timeout() {
         return Objects.requireNonNullElse(timeout, ofFile().timeout());
     }
 
     /** Many Compose files rely on a service being restarted until its database has initialised. */
-    void expectRestarts() {
-        expectsRestarts = true;
+    void expectRestarts(boolean expected) {
+        expectsRestarts = expected;
     }
 
-    boolean dryRun() {
+    /** Whether other deployments are cancelled. */
+    public boolean force() {
+        return force;
+    }
+
+    /** Whether nothing is to be changed. */
+    public boolean dryRun() {
         return dryRun;
     }
 

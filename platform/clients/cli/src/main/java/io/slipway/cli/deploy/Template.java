@@ -60,6 +60,11 @@ public final class Template {
         };
     }
 
+    /** A text that stays as it is when it is filled. */
+    public static String escape(String text) {
+        return VARIABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement("$" + found.group()));
+    }
+
     /** Fills a JSON text. */
     public static Filled fill(String text, Map<String, String> values) {
         StringBuilder filled = new StringBuilder();

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Adds suggestions to errors of the package manager. */
-final class PackageErrors {
+public final class PackageErrors {
     private PackageErrors() {}
 
     /** Runs {@code call}. If a package or version does not exist, the error lists the existing ones. */
-    static <T> T explained(SlipwayClient client, String name, Supplier<T> call) {
+    public static <T> T explained(SlipwayClient client, String name, Supplier<T> call) {
         try {
             return call.get();
         } catch (ClientException e) {

@@ -12,10 +12,10 @@ import java.time.Duration;
  * Waits for the end of removed packages: the scheduler no longer lists them, but keeps their ids until their tasks have
  * stopped.
  */
-record PackageRemoval(Context context, SlipwayClient client, Duration limit) {
+public record PackageRemoval(Context context, SlipwayClient client, Duration limit) {
 
     /** Waits until the tasks of the app or group {@code id} have stopped. */
-    void await(String id) {
+    public void await(String id) {
         new Poller(context)
                 .until(
                         id + " to stop",
@@ -34,7 +34,7 @@ record PackageRemoval(Context context, SlipwayClient client, Duration limit) {
     }
 
     /** Installs a package. If its id belongs to a package that is being removed, waits for that first. */
-    Json install(Packages.Installation order) {
+    public Json install(Packages.Installation order) {
         try {
             return client.packages().install(order);
         } catch (ClientException e) {

@@ -3,7 +3,6 @@ package io.slipway.cli.service;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
@@ -59,19 +58,7 @@ abstract class ServiceCall extends ApiCommand {
      * @throws CommandException if the plan fails
      */
     final void change(StatefulService service, String plan, Map<String, String> parameters, String subject) {
-        service.start(plan, parameters);
-        new Poller(context())
-                .until(
-                        subject,
-                        CHANGE_LIMIT,
-                        () -> service.plan(plan).get("status").text("").matches("COMPLETE|ERROR")
-                                ? Poller.Status.done("")
-                                : Poller.Status.pending("changing " + subject),
-                        () -> "It continues; see 'slipway service " + name() + " plan show " + plan + "'");
-        Json ended = service.plan(plan);
-        if (ended.get("status").text("").equals("ERROR")) {
-            throw new CommandException(String.join("; ", ended.get("errors").texts()) + ".");
-        }
+        Json ended = new ShortPlan(context(), service, name()).run(plan, parameters, subject, CHANGE_LIMIT);
         if (json()) {
             terminal().json(ended);
         } else {

@@ -10,6 +10,9 @@ public interface DefinitionRules {
     /** Those that an app, pod or job with an absolute id breaks by itself. */
     List<Violation> check(Kind kind, Json definition);
 
+    /** A valid job with its schedules as the masters would return it, with all defaults. */
+    Json storedJob(Json definition);
+
     /** Those that the policy of a release breaks. */
     List<Violation> checkPolicy(Json policy);
 

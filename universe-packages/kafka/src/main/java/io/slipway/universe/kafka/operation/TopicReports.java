@@ -41,8 +41,11 @@ final class TopicReports {
                 new TreeMap<>(get(admin.describeTopics(names).allTopicNames()));
         Map<String, Long> bytes = bytes(admin);
         List<Json> list = new ArrayList<>();
+        Map<ConfigResource, Config> configs = get(
+                admin.describeConfigs(names.stream().map(TopicReports::resource).toList())
+                        .all());
         for (TopicDescription topic : topics.values()) {
-            list.add(summary(topic, bytes));
+            list.add(summary(topic, bytes).with("config", own(configs, topic.name())));
         }
         return Json.object().with("topics", Json.array(list)).toString();
     }
@@ -95,19 +98,27 @@ final class TopicReports {
                                         : partition.leader().id())
                         .with("replicas", ids(partition.replicas()))
                         .with("inSync", ids(partition.isr()))));
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-        Json config = Json.object();
-        Config present = Objects.requireNonNull(
-                get(admin.describeConfigs(List.of(resource)).all()).get(resource));
-        for (ConfigEntry entry : present.entries()) {
-            if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && !entry.isSensitive()) {
-                config = config.with(entry.name(), entry.value());
-            }
-        }
+        Json config = own(get(admin.describeConfigs(List.of(resource(name))).all()), name);
         return summary(topic, bytes(admin))
                 .with("config", config)
                 .with("partitionList", Json.array(partitions))
                 .toString();
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    }
+
+    /** The settings of a topic that are not the broker's. */
+    private static Json own(Map<ConfigResource, Config> configs, String topic) {
+        Json config = Json.object();
+        for (ConfigEntry entry :
+                Objects.requireNonNull(configs.get(resource(topic))).entries()) {
+            if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && !entry.isSensitive()) {
+                config = config.with(entry.name(), entry.value());
+            }
+        }
+        return config;
     }
 
     private static Json ids(List<Node> nodes) {

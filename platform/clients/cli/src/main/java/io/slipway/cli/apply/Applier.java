@@ -1,0 +1,86 @@
+package io.slipway.cli.apply;
+
+import io.slipway.cli.apply.kinds.Cluster;
+import io.slipway.cli.apply.kinds.ObjectKind;
+import io.slipway.cli.apply.kinds.Step;
+import io.slipway.cli.apply.source.Declared;
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.terminal.Terminal;
+import io.slipway.client.ClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Carries out a plan. The first failure ends it, so nothing is pruned after one. */
+record Applier(Terminal terminal, Cluster cluster, Kinds kinds, Records records) {
+    void apply(Plan plan, boolean wipe) {
+        records.begin(plan);
+        plan.waves().forEach(this::apply);
+        kinds.all().forEach(ObjectKind::finish);
+        for (Leftover leftover : plan.removals()) {
+            terminal.note("removing " + leftover.key());
+            cluster.refresh();
+            ObjectKind kind = kinds.find(leftover.item().kind()).orElseThrow();
+            if (!kind.present(leftover.item().id()).isMissing()) {
+                kind.remove(leftover.item().id(), wipe);
+            }
+            records.removed(leftover);
+        }
+    }
+
+    /** They are compared again, because earlier waves may have made them readable, or changed what they need. */
+    private void apply(List<Declared> wave) {
+        ObjectKind kind = kinds.of(wave.get(0));
+        List<Step> done = new ArrayList<>();
+        List<Step> open = new ArrayList<>();
+        for (Step step : compare(kind, wave)) {
+            if (!step.compared() && step.action().changes()) {
+                throw new CommandException(step.object().placed(String.join("; ", step.notes())));
+            } else if (step.compared()) {
+                (step.action() == Step.Action.NONE ? done : open).add(step);
+            }
+        }
+        records.creating(open);
+        open.forEach(step -> terminal.note(verb(step.action()) + step.object().key()));
+        try {
+            kind.apply(open, done::add);
+        } catch (ClientException e) {
+            Step failed = open.stream()
+                    .filter(step -> !done.contains(step))
+                    .findFirst()
+                    .orElse(open.get(0));
+            throw new CommandException(failed.object()
+                    .placed(e.getMessage()
+                            + e.details().stream()
+                                    .flatMap(one -> one.errors().stream())
+                                    .map(text -> "; " + text)
+                                    .collect(Collectors.joining())));
+        } finally {
+            if (!done.isEmpty()) {
+                records.applied(done);
+            }
+        }
+        if (kind.isChecked() && !open.isEmpty()) {
+            compare(kind, wave)
+                    .forEach(step -> step.differences()
+                            .forEach(one -> cluster.warn(step.object()
+                                    .placed(
+                                            "the cluster has another value than the file, so each run will find a change: "
+                                                    + one.shown(false).inWords(false)))));
+        }
+    }
+
+    private List<Step> compare(ObjectKind kind, List<Declared> wave) {
+        cluster.refresh();
+        List<String> errors = new ArrayList<>();
+        List<Step> steps = kind.plan(wave, errors);
+        if (!errors.isEmpty()) {
+            throw new CommandException(String.join("\n", errors));
+        }
+        return steps;
+    }
+
+    private static String verb(Step.Action action) {
+        return action == Step.Action.CREATE ? "creating " : action == Step.Action.UPDATE ? "changing " : "waiting for ";
+    }
+}

@@ -1,0 +1,128 @@
+package io.slipway.cli.apply;
+
+import io.slipway.cli.apply.kinds.Cluster;
+import io.slipway.cli.apply.kinds.ObjectKind;
+import io.slipway.cli.apply.kinds.Step;
+import io.slipway.cli.apply.source.Declared;
+import io.slipway.cli.apply.source.FolderReader;
+import io.slipway.cli.apply.source.Source;
+import io.slipway.cli.definition.Member;
+import io.slipway.client.Capacity;
+import io.slipway.client.ClientException;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares a folder with the cluster. It changes nothing. */
+record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records records) {
+    /** Throws a usage error with all mistakes, if there are any. */
+    Plan plan(Leftover.Rights rights) {
+        Source source = records.source();
+        List<String> errors = new ArrayList<>();
+        List<Declared> objects = source.objects().stream()
+                .filter(object -> isAllowed(object, errors))
+                .toList();
+        List<Step> steps = new ArrayList<>();
+        for (ObjectKind kind : kinds.all()) {
+            cluster.awaitRights(steps.stream()
+                    .anyMatch(step ->
+                            step.action().changes() && step.object().kind().matches("team|policy")));
+            steps.addAll(kind.plan(
+                    objects.stream().filter(object -> kind.has(object.kind())).toList(), errors));
+        }
+        cluster.awaitRights(false);
+        if (errors.isEmpty()) {
+            records.preview().ifPresent(terms -> errors.addAll(terms.objections(workloads(steps.stream()))));
+        }
+        if (rights.prune() && source.objects().isEmpty()) {
+            errors.add("the folder has no objects, so --prune would remove all; remove the last ones by hand");
+        }
+        FolderReader.refuse(errors);
+        Map<String, Step> open = new LinkedHashMap<>();
+        steps.stream()
+                .filter(step -> step.action() != Step.Action.NONE || !step.compared())
+                .forEach(step -> open.put(step.object().key(), step));
+        List<List<Declared>> waves =
+                Order.waves(open.values().stream().map(this::node).toList());
+        List<Step> sorted = Stream.concat(
+                        waves.stream()
+                                .flatMap(List::stream)
+                                .map(object -> Objects.requireNonNull(open.get(object.key()))),
+                        steps.stream()
+                                .filter(step -> !open.containsKey(step.object().key())))
+                .toList();
+        return new Plan(source, sorted, waves, leftovers(rights), forecast(sorted));
+    }
+
+    private boolean isAllowed(Declared object, List<String> errors) {
+        String path = records.source().path();
+        if (!object.isForeign() && !Source.isWithin(kinds.of(object).path(object.id(), object.json()), path)) {
+            errors.add(object.placed("it is not within " + path + ", the path of the folder"));
+            return false;
+        }
+        records.otherOwner(object)
+                .ifPresent(other -> errors.add(object.placed("it belongs to the folder '" + other.name() + "' of "
+                        + other.path() + "; remove it there, and add --take-over here")));
+        return true;
+    }
+
+    private Order.Node node(Step step) {
+        Declared object = step.object();
+        ObjectKind kind = kinds.of(object);
+        return new Order.Node(object, kinds.rank(object), kind.after(object), kind.mentions(object));
+    }
+
+    /** In the order of their removal. */
+    private List<Leftover> leftovers(Leftover.Rights rights) {
+        Source source = records.source();
+        Set<String> owned = source.objects().stream()
+                .filter(one -> !one.isForeign())
+                .map(Declared::key)
+                .collect(Collectors.toSet());
+        List<Leftover> all = records.own().stream()
+                .filter(item -> !owned.contains(item.kind() + " " + item.id()))
+                .map(item -> Leftover.of(item, source, kinds.find(item.kind()), rights))
+                .sorted(Comparator.comparing(one ->
+                        -kinds.find(one.item().kind()).map(kinds.all()::indexOf).orElse(0)))
+                .toList();
+        Set<String> services = all.stream()
+                .filter(one ->
+                        one.fate() == Leftover.Fate.REMOVE && one.item().kind().equals("package"))
+                .map(one -> one.item().id())
+                .collect(Collectors.toSet());
+        return all.stream()
+                .map(one -> one.item().kind().matches("topic|user|connector")
+                                && services.contains(Member.resolved(one.item().id(), ".."))
+                        ? new Leftover(one.item(), Leftover.Fate.FORGET, "it is part of the data of its service")
+                        : one)
+                .toList();
+    }
+
+    private List<Json> workloads(Stream<Step> steps) {
+        return steps.filter(Step::compared)
+                .flatMap(step -> kinds.of(step.object()).workloads(step).stream())
+                .toList();
+    }
+
+    private Optional<Capacity.Forecast> forecast(List<Step> steps) {
+        try {
+            List<Json> apps =
+                    workloads(steps.stream().filter(step -> step.action().changes()));
+            return apps.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(client.capacity().fit(Json.array(apps)));
+        } catch (ClientException e) {
+            cluster.warn("the cluster cannot say whether it fits: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.slipway.cli.apply;
+
+import io.slipway.cli.apply.kinds.Defaults;
+import io.slipway.cli.apply.source.Source;
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.terminal.Format;
+import io.slipway.client.App;
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The field {@code preview} of a folder. Pure.
+ *
+ * @param json with all defaults
+ */
+record PreviewTerms(Json json) {
+    private static final double ROUNDING = 1e-6;
+
+    /** Throws a usage error if the folder has no such field. */
+    static PreviewTerms of(Source source) {
+        if (!source.head().get("preview").isObject()) {
+            throw CommandException.usage(
+                    "--preview needs limits in the field 'folder', such as 'preview: {expires: 3d, cpus: 1, mem: 1Gi}'.");
+        }
+        return new PreviewTerms(Defaults.added(source.head().get("preview"), "FolderPreview"));
+    }
+
+    /** As the API takes them. */
+    Json sent() {
+        return json.with("expires", Json.MISSING)
+                .with("seconds", json.get("expires").number(0));
+    }
+
+    /** Why these apps and pods cannot be in the preview. */
+    List<String> objections(List<Json> workloads) {
+        List<String> found = new ArrayList<>();
+        for (String resource : List.of("cpus", "mem")) {
+            double booked =
+                    workloads.stream().mapToDouble(one -> booked(one, resource)).sum();
+            double limit = json.get(resource).decimal(0);
+            if (booked > limit + ROUNDING) {
+                found.add("the preview would book " + Format.amount(resource, booked) + " of " + resource
+                        + ", but its limit is " + Format.amount(resource, limit)
+                        + "; make it smaller, or raise 'preview' in the folder");
+            }
+        }
+        for (Json one : workloads) {
+            Json labels = one.get("labels");
+            if (!labels.get("DCOS_PACKAGE_FRAMEWORK_NAME").isMissing()
+                    && labels.get("SLIPWAY_SERVICE_PLANS").isMissing()) {
+                found.add(one.get("id").text("")
+                        + " is a framework, whose tasks would outlive a preview; use a shared one");
+            }
+        }
+        return found;
+    }
+
+    /** An autoscaled one counts with its maximum. */
+    private static double booked(Json workload, String resource) {
+        boolean pod = new App(workload).isPod();
+        double each = pod
+                ? workload.get("containers").items().stream()
+                        .mapToDouble(one -> one.at("resources", resource).decimal(0))
+                        .sum()
+                : Defaults.added(workload, "App").get(resource).decimal(0);
+        long instances =
+                (pod ? workload.get("scaling") : workload).get("instances").number(1);
+        return each
+                * (double) Math.max(instances, workload.at("autoscale", "max").number(0));
+    }
+}

@@ -1,0 +1,255 @@
+package io.slipway.cli.apply.kinds;
+
+import io.slipway.cli.app.Rollout;
+import io.slipway.cli.apply.source.Declared;
+import io.slipway.cli.apply.source.Source;
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.DataGuard;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.deploy.Releaser;
+import io.slipway.client.App;
+import io.slipway.client.Change;
+import io.slipway.client.ClientException;
+import io.slipway.client.Deployment;
+import io.slipway.client.Folders;
+import io.slipway.client.Secret;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Team;
+import io.slipway.client.json.Json;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cluster as one command sees it. Each list is read once, until {@link #refresh}. Not thread-safe. */
+public final class Cluster {
+    final Context context;
+    final SlipwayClient client;
+    final Releaser releaser;
+    final Source source;
+    final boolean prunes;
+
+    /** The secrets that are still to get a new value. */
+    final Set<String> changing = new HashSet<>();
+
+    private final Map<String, Object> read = new HashMap<>();
+    private final Map<String, Folders.Item> recorded = new HashMap<>();
+    private final Map<String, Json> notes = new HashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean awaitsRights;
+
+    /**
+     * Reads nothing yet.
+     *
+     * @param releaser has the context and the client
+     * @param prunes whether what has left the files is removed
+     */
+    public Cluster(Releaser releaser, Source source, boolean prunes) {
+        this.context = releaser.context();
+        this.client = releaser.client();
+        this.releaser = releaser;
+        this.source = source;
+        this.prunes = prunes;
+    }
+
+    /** Takes what the masters have recorded about objects. */
+    public void remember(List<Folders.Folder> folders) {
+        folders.forEach(folder -> folder.objects().forEach(one -> recorded.put(one.kind() + " " + one.id(), one)));
+    }
+
+    /** What an earlier run has recorded, by {@link Declared#key}. */
+    public Optional<Folders.Item> recorded(String key) {
+        return Optional.ofNullable(recorded.get(key));
+    }
+
+    /** What is to be remembered about an object, because the cluster does not return it. */
+    public Json notes(String key) {
+        return notes.getOrDefault(key, recorded(key).map(Folders.Item::notes).orElse(Json.object()));
+    }
+
+    void note(String key, String name, String value) {
+        notes.put(key, notes(key).with(name, value.isEmpty() ? Json.MISSING : Json.of(value)));
+    }
+
+    /** Whether it is described as it was when it was last applied. */
+    boolean isAsApplied(Declared object) {
+        return recorded(object.key())
+                .filter(item -> item.digest().equals(object.digest()))
+                .isPresent();
+    }
+
+    /** Adds a warning that concerns no single step. */
+    public void warn(String text) {
+        warnings.add(text);
+    }
+
+    /** All warnings so far. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Says whether a team or a policy of the folder is still to be applied. */
+    public void awaitRights(boolean pending) {
+        awaitsRights = pending;
+    }
+
+    boolean awaitsRights() {
+        return awaitsRights;
+    }
+
+    /** Drops all that was read. */
+    public void refresh() {
+        read.clear();
+    }
+
+    /**
+     * The answer to a request, or its refusal, as at the first call with this name. Requests wait for a master, except
+     * those to a service, whose names begin with its id.
+     */
+    @SuppressWarnings("unchecked") // each name has one type
+    <T> T once(String name, Supplier<T> request) {
+        if (!read.containsKey(name)) {
+            try {
+                read.put(name, name.startsWith("/") ? request.get() : releaser.patiently(request));
+            } catch (ClientException e) {
+                read.put(name, e);
+            }
+        }
+        if (read.get(name) instanceof ClientException refusal) {
+            throw refusal;
+        }
+        return (T) Objects.requireNonNull(read.get(name));
+    }
+
+    /** All apps and pods, by id. */
+    NavigableMap<String, App> apps() {
+        return once("apps", () -> {
+            NavigableMap<String, App> all = new TreeMap<>();
+            client.apps().list().forEach(app -> all.put(app.id(), app));
+            client.pods()
+                    .list()
+                    .forEach(pod -> all.put(pod.id(), new App(pod.definition().with("instances", pod.wanted()))));
+            return all;
+        });
+    }
+
+    /** The ids of the apps and pods at or below a path. */
+    List<String> appsAt(String path) {
+        return apps().subMap(path, path + "0").keySet().stream()
+                .filter(id -> Source.isWithin(id, path))
+                .toList();
+    }
+
+    List<String> teams() {
+        return once(
+                "teams", () -> client.teams().list().stream().map(Team::name).toList());
+    }
+
+    /** Whether a team exists, or will when the folder is applied. */
+    boolean expectsTeam(String name) {
+        return declares("team " + name) || teams().contains(name);
+    }
+
+    boolean hasLogins() {
+        return once("logins", () -> client.hasFeature("auth"));
+    }
+
+    private boolean declares(String key) {
+        return once(
+                        "declared",
+                        () -> source.objects().stream().map(Declared::key).collect(Collectors.toSet()))
+                .contains(key);
+    }
+
+    /** By path, without values. */
+    Map<String, Secret> secrets() {
+        return once("secrets", () -> {
+            Map<String, Secret> all = new TreeMap<>();
+            client.secrets().describeAll("").forEach(secret -> all.put(secret.path(), secret));
+            return all;
+        });
+    }
+
+    /** Throws unless a secret that an object names exists, or will. Packages make those below their paths. */
+    void requireSecret(Declared object, String written) {
+        String path = written.replaceFirst("^/", "");
+        boolean expected = path.isEmpty()
+                || declares("secret " + path)
+                || secrets().containsKey(path)
+                || Stream.concat(source.of("package"), source.of("compose"))
+                        .anyMatch(one -> Source.isWithin("/" + path, one.id()))
+                || source.of("user").anyMatch(user -> UserKind.secret(user).equals(path));
+        if (!expected) {
+            throw object.wrong("there is no secret '" + path + "'; add it to 'secrets', or create it");
+        }
+    }
+
+    /** The value of a secret; empty for an empty path. */
+    String value(String secret) {
+        return secret.isEmpty()
+                ? ""
+                : client.secrets()
+                        .find(secret)
+                        .orElseThrow(() -> new CommandException("there is no secret '" + secret + "'."))
+                        .strip();
+    }
+
+    /** Changes with the value of a secret, and tells nothing of it. */
+    String version(String secret) {
+        return Optional.ofNullable(secrets().get(secret.replaceFirst("^/", "")))
+                .flatMap(one -> one.versions().stream().findFirst())
+                .map(version -> version.number() + " " + version.created())
+                .orElse("");
+    }
+
+    /** The running deployment of one of these apps and pods. */
+    Optional<String> deploymentOf(List<String> ids) {
+        Map<String, String> running = once("deployments", () -> {
+            Map<String, String> all = new HashMap<>();
+            for (Deployment one : client.deployments().list()) {
+                one.affectedApps().forEach(id -> all.put(id, one.id()));
+                one.json().get("affectedPods").texts().forEach(id -> all.put(id, one.id()));
+            }
+            return all;
+        });
+        return ids.stream().flatMap(id -> Stream.ofNullable(running.get(id))).findFirst();
+    }
+
+    /** Returns when the deployment of the apps and pods at a path has ended, if they have one. */
+    void await(String path) {
+        refresh();
+        List<String> ids = appsAt(path);
+        deploymentOf(ids).ifPresent(id -> await(new Change(id, ""), ids));
+    }
+
+    /** Returns when a deployment has ended, and these apps are ready. */
+    void await(Change change, List<String> apps) {
+        new Rollout(context, client).await(change, apps, timeout());
+    }
+
+    Duration timeout() {
+        return releaser.options().timeout();
+    }
+
+    boolean force() {
+        return releaser.options().force();
+    }
+
+    boolean isDryRun() {
+        return releaser.options().dryRun();
+    }
+
+    DataGuard guard() {
+        return new DataGuard(client, context.clock().now(), context.terminal()::note);
+    }
+}

@@ -1,0 +1,58 @@
+package io.slipway.cli.deploy;
+
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Member;
+import io.slipway.client.App;
+import io.slipway.client.ClientException;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The apps and pods that run in the groups of a file, which does not have them. Packages are none. */
+record Orphans(Context context, SlipwayClient client) {
+    /** Names or removes them. Their data stays. */
+    void handle(Specification file, boolean remove, boolean dryRun) {
+        Set<String> groups = new HashSet<>(Set.of(file.id()));
+        file.ids().forEach(id -> groups.add(Member.resolved(id, "..")));
+        groups.remove("/"); // a file of the root says nothing about the apps of others
+        for (App orphan : members(find(file.id(), remove), groups)
+                .filter(one -> !file.ids().contains(one.id()) && !one.labels().containsKey("DCOS_PACKAGE_NAME"))
+                .toList()) {
+            if (!remove) {
+                context.terminal()
+                        .note("slipway: warning: " + orphan.id()
+                                + " is not in the file; a deployment with --remove-orphans removes it.");
+                continue;
+            }
+            context.terminal()
+                    .note((dryRun ? "would remove " : "removing ") + orphan.id() + ", which is not in the file");
+            if (!dryRun && orphan.isPod()) {
+                client.pods().remove(orphan.id(), false);
+            } else if (!dryRun) {
+                client.apps().remove(orphan.id(), false, false);
+            }
+        }
+    }
+
+    /** The release is live, so the command must not fail for the sake of a warning. */
+    private Json find(String group, boolean needed) {
+        try {
+            return client.groups().find(group).orElse(Json.MISSING);
+        } catch (ClientException e) {
+            if (needed) {
+                throw e;
+            }
+            return Json.MISSING;
+        }
+    }
+
+    private static Stream<App> members(Json group, Set<String> groups) {
+        Stream<App> own = Stream.of("apps", "pods")
+                .filter(any -> groups.contains(group.get("id").text("")))
+                .flatMap(list -> group.get(list).items().stream())
+                .map(App::new);
+        return Stream.concat(own, group.get("groups").items().stream().flatMap(inner -> members(inner, groups)));
+    }
+}
