@@ -1,11 +1,14 @@
 package io.slipway.cli.apply;
 
+import io.slipway.cli.app.Definition;
 import io.slipway.cli.apply.kinds.Cluster;
 import io.slipway.cli.apply.kinds.Defaults;
 import io.slipway.cli.apply.kinds.ObjectKind;
 import io.slipway.cli.apply.kinds.Sops;
+import io.slipway.cli.apply.source.Declared;
 import io.slipway.cli.apply.source.Section;
 import io.slipway.cli.apply.source.Source;
+import io.slipway.cli.apply.source.SourceFile;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.Declarations;
 import io.slipway.cli.definition.Kind;
@@ -16,6 +19,7 @@ import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.yaml.YamlWriter;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,15 +54,11 @@ record Export(Context context, SlipwayClient client, Cluster cluster, Source sou
                         : Json.object(objects);
                 files.put(
                         section.field() + ".yaml",
-                        yaml(Defaults.without(Json.object().with(section.field(), all), Declarations.SHAPE)));
+                        yaml(Defaults.shortened(Json.object().with(section.field(), all), Declarations.SHAPE)));
             }
         }
-        objects(kinds, "app")
-                .forEach((id, app) -> files.put(
-                        "apps" + id + ".yaml",
-                        yaml(Defaults.without(app, Kind.of(app).shape()))));
-        objects(kinds, "job")
-                .forEach((id, job) -> files.put("jobs/" + id + ".yaml", yaml(Defaults.without(job, Kind.JOB.shape()))));
+        definitions("app", objects(kinds, "app")).forEach((id, app) -> files.put("apps" + id + ".yaml", yaml(app)));
+        definitions("job", objects(kinds, "job")).forEach((id, job) -> files.put("jobs/" + id + ".yaml", yaml(job)));
         warnOfShares();
         return files;
     }
@@ -87,6 +87,25 @@ record Export(Context context, SlipwayClient client, Cluster cluster, Source sou
             }
         }
         return all;
+    }
+
+    /** Each leaves out its defaults, if a comparison with the cluster shows that this changes nothing. */
+    private Map<String, Json> definitions(String kind, Map<String, Json> whole) {
+        Map<String, Json> written = new TreeMap<>();
+        List<Declared> shortened = new ArrayList<>();
+        whole.forEach((id, json) -> {
+            written.put(id, Defaults.asRequest(json, Kind.of(json).shape()));
+            Json form = Defaults.shortened(json, Kind.of(json).shape());
+            SourceFile file = new SourceFile(Path.of(id), id, new Definition(form, at -> id), Json.MISSING);
+            shortened.add(new Declared(kind, id, form, file, "/id"));
+        });
+        ObjectKind check = new Kinds(ObjectKind.of(cluster.with(new Source(source.head(), shortened, Map.of()))))
+                .find(kind)
+                .orElseThrow();
+        check.plan(shortened, new ArrayList<>()).stream()
+                .filter(step -> step.compared() && step.differences().isEmpty())
+                .forEach(step -> written.put(step.object().id(), step.object().json()));
+        return written;
     }
 
     private boolean isExported(String path) {

@@ -6,6 +6,7 @@ import io.slipway.cli.apply.kinds.Step;
 import io.slipway.cli.apply.source.Declared;
 import io.slipway.cli.apply.source.FolderReader;
 import io.slipway.cli.apply.source.Source;
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.definition.Member;
 import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
@@ -27,6 +28,7 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
     /** Throws a usage error with all mistakes, if there are any. */
     Plan plan(Leftover.Rights rights) {
         Source source = records.source();
+        requireSight(source.path());
         List<String> errors = new ArrayList<>();
         List<Declared> objects = source.objects().stream()
                 .filter(object -> isAllowed(object, errors))
@@ -61,6 +63,25 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
                                 .filter(step -> !open.containsKey(step.object().key())))
                 .toList();
         return new Plan(source, sorted, waves, leftovers(rights), forecast(sorted));
+    }
+
+    /** To a caller without a role for the path, objects that are hidden would look missing. */
+    private void requireSight(String path) {
+        Json caller;
+        try {
+            caller = client.accounts().whoami();
+        } catch (ClientException e) {
+            return; // a cluster without logins, or a task
+        }
+        List<String> paths = Stream.of("grants", "group_grants")
+                .flatMap(field -> caller.get(field).items().stream())
+                .map(grant -> grant.get("path").text("/"))
+                .toList();
+        if (!paths.isEmpty() && paths.stream().noneMatch(own -> Source.isWithin(path, own))) {
+            throw CommandException.usage("the folder has the path " + path + ", but "
+                    + caller.get("uid").text("") + " only has roles for " + String.join(", ", paths)
+                    + "; write one of these in 'path' of the folder.");
+        }
     }
 
     private boolean isAllowed(Declared object, List<String> errors) {

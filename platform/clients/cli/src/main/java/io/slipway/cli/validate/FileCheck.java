@@ -1,6 +1,7 @@
 package io.slipway.cli.validate;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.apply.source.FolderReader;
 import io.slipway.cli.command.ClusterFileRules;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.Finding;
@@ -8,6 +9,7 @@ import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.compose.ImportCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.ClusterCheck;
+import io.slipway.cli.definition.Declarations;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.deploy.Template;
 import io.slipway.compose.file.Notes;
@@ -15,6 +17,7 @@ import io.slipway.compose.file.Project;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.yaml.YamlReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +30,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out what a file is, and checks it as that.
@@ -111,6 +115,12 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         if (!fields.contains("id") && (!Collections.disjoint(fields, OF_CLUSTERS) || isNamedCluster)) {
             return cluster(text, findings);
         }
+        if (Declarations.areIn(fields)
+                && (named || isOfFolder(Path.of(text.name()).toAbsolutePath()))) {
+            FolderReader.mistakes(Path.of(text.name()), variables)
+                    .forEach(error -> findings.add(Finding.parse(text.name(), true, error)));
+            return "declarations";
+        }
         if (!named && Collections.disjoint(fields, OF_DEFINITIONS)) {
             return OTHER;
         }
@@ -127,9 +137,14 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         }
         // A value is not known while its variable is not.
         List<String> open = Template.fill(text.text(), variables).missing();
-        List<String> lines = Kind.of(definition.json()) == Kind.JOB ? List.of() : text.lines();
+        List<String> lines = takesVariables(text, definition) ? text.lines() : List.of();
         found.stream().filter(one -> !dependsOn(open, one, lines)).forEach(findings::add);
         return Kind.of(definition.json()).noun();
+    }
+
+    /** Other programs have files with fields such as 'secrets' too. */
+    private static boolean isOfFolder(@Nullable Path path) {
+        return path != null && (Files.exists(path.resolveSibling("folder.yaml")) || isOfFolder(path.getParent()));
     }
 
     private static String cluster(SourceText text, List<Finding> findings) {
@@ -151,7 +166,13 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         return variables.stream().anyMatch(name -> value.contains("${" + name + "}"));
     }
 
-    /** A variable without a value stays as it is written: only {@code deploy} replaces them, and it takes no jobs. */
+    /** {@code deploy} takes no jobs, so only {@code apply} replaces their variables. */
+    private static boolean takesVariables(SourceText text, Definition definition) {
+        return Kind.of(definition.json()) != Kind.JOB
+                || isOfFolder(Path.of(text.name()).toAbsolutePath());
+    }
+
+    /** A variable without a value stays as it is written. */
     private Definition filled(SourceText text, List<Finding> warnings) {
         Set<String> missing =
                 new TreeSet<>(Template.fill(text.text(), variables).missing());
@@ -163,8 +184,7 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
                         new SourceText(
                                 text.name(), Template.fill(text.text(), values).text()),
                         repeat -> warnings.add(new Finding(text.name(), repeat.line(), false, repeat.inWords())));
-        String content =
-                Kind.of(definition.json()) == Kind.JOB ? "" : definition.json().toString();
+        String content = takesVariables(text, definition) ? definition.json().toString() : "";
         missing.stream()
                 .map(name -> "${" + name + "}")
                 .filter(content::contains)

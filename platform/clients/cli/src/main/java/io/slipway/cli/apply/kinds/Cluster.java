@@ -62,6 +62,11 @@ public final class Cluster {
         this.prunes = prunes;
     }
 
+    /** The same cluster for other files, with nothing read or recorded. */
+    public Cluster with(Source other) {
+        return new Cluster(releaser, other, prunes);
+    }
+
     /** Takes what the masters have recorded about objects. */
     public void remember(List<Folders.Folder> folders) {
         folders.forEach(folder -> folder.objects().forEach(one -> recorded.put(one.kind() + " " + one.id(), one)));

@@ -5,6 +5,7 @@ import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.marathonapi.catalogue.Shape;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /** The defaults of the catalogue. Pure. */
 public final class Defaults {
@@ -26,41 +27,50 @@ public final class Defaults {
         return isText ? Json.of(field.fallback()) : Json.parse(field.fallback());
     }
 
-    /** A value without the fields that the cluster would fill in as they are, or that only responses have. */
-    public static Json without(Json value, Shape shape) {
+    /** A value without the fields that only responses have. */
+    public static Json asRequest(Json value, Shape shape) {
+        return without(value, shape, (inner, field) -> false);
+    }
+
+    /** The same without the fields that have their defaults. Where a default depends on others, that may change it. */
+    public static Json shortened(Json value, Shape shape) {
+        return without(value, shape, Defaults::isUsual);
+    }
+
+    private static Json without(Json value, Shape shape, BiPredicate<Json, Field> needless) {
         for (Shape form : shape.forms()) {
             if (form instanceof Shape.Struct struct && value.isObject()) {
-                return without(value, struct.fields());
+                Map<String, Field> known = struct.fields();
+                Map<String, Json> kept = new LinkedHashMap<>();
+                value.fields().forEach((name, inner) -> {
+                    Field field = known.get(name);
+                    Json shorter = field == null ? inner : without(inner, field.shape(), needless);
+                    if (field == null || !(field.isOfResponses() || needless.test(shorter, field))) {
+                        kept.put(name, shorter);
+                    }
+                });
+                return Json.object(kept);
             } else if (form instanceof Shape.ListOf list && value.isArray()) {
                 return Json.array(value.items().stream()
-                        .map(item -> without(item, list.item()))
+                        .map(item -> without(item, list.item(), needless))
                         .toList());
             } else if (form instanceof Shape.MapOf map && value.isObject()) {
                 Map<String, Json> fields = new LinkedHashMap<>(value.fields());
-                fields.replaceAll((name, inner) -> without(inner, map.value()));
+                fields.replaceAll((name, inner) -> without(inner, map.value(), needless));
                 return Json.object(fields);
             }
         }
         return value;
     }
 
-    private static Json without(Json object, Map<String, Field> known) {
-        Map<String, Json> kept = new LinkedHashMap<>();
-        object.fields().forEach((name, value) -> {
-            Field field = known.get(name);
-            if (field == null || !(field.isOfResponses() || isUsual(value, field))) {
-                kept.put(name, field == null ? value : without(value, field.shape()));
-            }
-        });
-        return Json.object(kept);
-    }
-
     /** An empty list of ports differs from no such field, and so does an empty file. */
     private static boolean isUsual(Json value, Field field) {
-        if (field.isRequired() || field.isChosen() || field.name().matches("portDefinitions|portMappings|content")) {
-            return value.equals(Json.NULL);
+        if (field.isRequired()
+                || field.isChosen()
+                || field.name().matches("portDefinitions|portMappings|content|name")) {
+            return false;
         }
-        return (!ObjectKind.isSet(value) && !(field.shape() instanceof Shape.Struct))
+        return !ObjectKind.isSet(value)
                 || (field.defaults().size() == 1
                         && Difference.between(value, value(field)).isEmpty());
     }

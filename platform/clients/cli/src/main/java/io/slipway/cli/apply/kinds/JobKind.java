@@ -27,7 +27,7 @@ final class JobKind extends ObjectKind {
 
     private static Json form(Json job) {
         List<Json> schedules = job.get("schedules").items().stream()
-                .map(schedule -> schedule.with("nextRunAt", Json.MISSING))
+                .map(schedule -> schedule.with("nextRunAt", Json.MISSING).with("nextRuns", Json.MISSING))
                 .sorted(Comparator.comparing(schedule -> schedule.get("id").text("")))
                 .toList();
         return only(job, "id", "description", "labels", "dependencies", "concurrencyPolicy", "run")

@@ -70,8 +70,11 @@ public final class Sops {
             }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.onExit().join().exitValue() != 0) {
-                throw CommandException.usage("sops has failed: "
-                        + errors.join().replaceAll("[\\s|]+", " ").strip());
+                String said = errors.join().replaceAll("[\\s|]+", " ").strip();
+                throw CommandException.usage(
+                        said.startsWith("Failed to get the data key")
+                                ? "sops has no key for the file; set SOPS_AGE_KEY_FILE, or what its other keys need"
+                                : "sops has failed: " + said);
             }
             return output;
         } catch (IOException e) {

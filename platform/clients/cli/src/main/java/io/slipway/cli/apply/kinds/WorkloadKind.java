@@ -172,8 +172,11 @@ final class WorkloadKind extends ObjectKind {
                     cluster.apps().containsKey(one.id()) ? guess(one) : Step.Action.CREATE,
                     "until the teams and policies are applied, " + refusal.getMessage())));
         } else {
-            errors.add(file.get(0).file().path() + ": "
-                    + Releaser.refusal(file.get(0).file().definition(), refusal));
+            String text = Releaser.refusal(file.get(0).file().definition(), refusal);
+            errors.addAll(
+                    refusal.details().isEmpty()
+                            ? List.of(file.get(0).placed(text))
+                            : text.lines().skip(1).map(String::strip).toList());
         }
     }
 

@@ -75,6 +75,12 @@ public final class FolderReader {
         return new Source(heads.get(0).head, objects, values);
     }
 
+    /** The mistakes that one file has by itself. While a variable has no value, only unknown fields are. */
+    public static List<String> mistakes(Path path, Map<String, String> values) {
+        OneFile file = new OneFile(path, path.toString(), values).read();
+        return file.missing.isEmpty() ? file.errors : file.misspelt;
+    }
+
     /** Whether a file has the variable. Only after {@link #read}. */
     public boolean uses(String variable) {
         return used.contains(variable);

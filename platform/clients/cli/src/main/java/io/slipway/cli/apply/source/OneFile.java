@@ -41,6 +41,9 @@ final class OneFile {
     final List<Declared> objects = new ArrayList<>();
     final List<String> errors = new ArrayList<>();
 
+    final List<String> misspelt = new ArrayList<>();
+    final Set<String> missing = new TreeSet<>();
+
     /** The files and folders that it names. They are no definitions. */
     final List<Path> named = new ArrayList<>();
 
@@ -65,15 +68,15 @@ final class OneFile {
         try {
             SourceText text = new TextReader().read(path);
             used.addAll(variables(text.text()));
-            Set<String> missing = new TreeSet<>();
-            Optional<Definition> file = Definition.isYaml(text) ? yaml(text, missing) : json(text, missing);
+            Optional<Definition> file = Definition.isYaml(text) ? yaml(text) : json(text);
             if (file.isPresent() && file.get().json().get("id").isMissing()) {
                 declarations(file.get());
             } else {
                 file.ifPresent(this::definition);
             }
             if (!missing.isEmpty()) {
-                errors.clear(); // they may only follow from this one
+                errors.stream().filter(error -> error.contains("unknown field")).forEach(misspelt::add);
+                errors.retainAll(misspelt); // the others may only follow from this one
                 errors.add(path + ": variables without a value: " + String.join(", ", missing)
                         + "; set them with --var NAME=VALUE, or write $${NAME} to keep the text");
             }
@@ -83,7 +86,7 @@ final class OneFile {
         return this;
     }
 
-    private Optional<Definition> yaml(SourceText text, Set<String> missing) {
+    private Optional<Definition> yaml(SourceText text) {
         Yaml raw = YamlReader.read(text);
         if (!isOurs(raw.isMap() ? raw.fields().keySet() : Set.of())) {
             return Optional.empty();
@@ -111,7 +114,7 @@ final class OneFile {
                         .orElse(value.place().toString());
     }
 
-    private Optional<Definition> json(SourceText text, Set<String> missing) {
+    private Optional<Definition> json(SourceText text) {
         Json raw = Definition.of(
                         new SourceText(
                                 text.name(),
