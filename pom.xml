@@ -74,6 +74,7 @@
         <module>universe-packages/jenkins/agents</module>
         <module>universe-packages/jenkins/controller</module>
         <module>universe-packages/edge</module>
+        <module>universe-packages/registry</module>
         <module>universe-packages/spark/service</module>
         <module>universe-packages/spark/manager</module>
         <module>universe-packages/checks</module>
@@ -397,6 +398,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>package-edge</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>package-registry</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -92,6 +92,11 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>package-registry</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>package-spark</artifactId>
             <scope>provided</scope>
         </dependency>

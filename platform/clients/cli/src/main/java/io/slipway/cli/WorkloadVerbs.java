@@ -5,6 +5,7 @@ import io.slipway.cli.app.AppAutoscale;
 import io.slipway.cli.app.AppCopy;
 import io.slipway.cli.app.AppExec;
 import io.slipway.cli.app.AppFiles;
+import io.slipway.cli.app.AppImage;
 import io.slipway.cli.app.AppLog;
 import io.slipway.cli.app.AppRebalance;
 import io.slipway.cli.app.AppRemove;
@@ -34,6 +35,7 @@ final class WorkloadVerbs {
     private static final List<Class<?>> OF_DEPLOYED = List.of(
             AppShow.class,
             AppStatus.class,
+            AppImage.class,
             AppLog.class,
             AppAdd.class,
             AppUpdate.class,

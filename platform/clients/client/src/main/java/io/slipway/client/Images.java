@@ -1,10 +1,12 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The container images of agents: {@code /agent/<id>/images}. Thread-safe. */
+/** The container images of agents, and those that apps run. Thread-safe. */
 public final class Images {
     private final ApiClient api;
 
@@ -53,6 +55,20 @@ public final class Images {
                 check.get("problem").text(""),
                 check.get("digest").text(""),
                 check.get("present").flag(false));
+    }
+
+    /**
+     * The images that all instances of an app or pod run, each with its digest, by the names of the containers. Fails
+     * with the status 409 while it is being changed, if an instance is not healthy, or if instances differ.
+     */
+    public Map<String, String> running(String id) {
+        Map<String, String> images = new LinkedHashMap<>();
+        api.get(Paths.below("/slipway/v1/images/running", id))
+                .get("containers")
+                .items()
+                .forEach(one ->
+                        images.put(one.get("name").text(""), one.get("image").text("")));
+        return images;
     }
 
     private static String path(String agentId) {

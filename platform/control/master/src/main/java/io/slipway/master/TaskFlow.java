@@ -14,6 +14,7 @@ import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.PullLogin;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -149,7 +150,8 @@ final class TaskFlow {
         }
     }
 
-    private static TaskInfo stamped(TaskInfo task, Optional<Confinement> confinement) {
+    private TaskInfo stamped(TaskInfo given, Optional<Confinement> confinement) {
+        TaskInfo task = PullLogin.addTo(given, path -> state.secrets.apply(path).isPresent());
         return confinement.isPresent() ? confinement.get().stamp(task) : Confinement.strip(task);
     }
 

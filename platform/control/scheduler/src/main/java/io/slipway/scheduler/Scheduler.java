@@ -43,6 +43,7 @@ import io.slipway.scheduler.operations.TaskOperations;
 import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.Snapshot;
+import io.slipway.scheduler.tags.KeptImages;
 import io.slipway.scheduler.tags.TagResolver;
 import io.slipway.scheduler.tasks.Adoption;
 import io.slipway.scheduler.timeline.GroupTimeline;
@@ -150,6 +151,11 @@ public final class Scheduler implements AutoCloseable {
     /** See {@link GroupOperations#groupsWithVolumes}. */
     public CompletableFuture<GroupOperations.GroupsWithVolumes> groupsWithVolumes() {
         return engine.submit(builder -> new GroupOperations(new Deployer(builder, ids)).groupsWithVolumes());
+    }
+
+    /** What a registry has to keep. Fails unless it leads. */
+    public CompletableFuture<KeptImages> keptImages() {
+        return engine.submit(builder -> Decision.reply(KeptImages.of(builder.core())));
     }
 
     /** The state as it would be after a change, which is not made. Fails like a change that is refused. */

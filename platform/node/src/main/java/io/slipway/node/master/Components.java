@@ -64,6 +64,7 @@ import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
 import io.slipway.overview.backups.DataBackupsApi;
 import io.slipway.overview.capacity.CapacityApi;
+import io.slipway.overview.images.ClusterImagesApi;
 import io.slipway.overview.volumes.VolumesApi;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
@@ -164,6 +165,12 @@ public final class Components {
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
             Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
+            Wiring.serving(
+                    ClusterImagesApi.COMPONENT,
+                    context -> new ClusterImagesApi(
+                            context.shared().scheduler(),
+                            context.shared().master()::view,
+                            context.shared().jobs()::read)),
             Wiring.running(VolumesApi.COMPONENT, Components::volumes),
             Wiring.running(ProblemsApi.COMPONENT, Components::problems),
             Wiring.running(HistoryApi.COMPONENT, Components::history),
@@ -209,9 +216,9 @@ public final class Components {
         scheduler.findSecretsWith(path -> secrets.find(path).isPresent());
         scheduler.shareVolumesWith(context.shared().jobs().volumes());
         scheduler.resolveTagsWith(
-                new AgentTags(context.agents(), context.shared().secrets()::find));
+                new AgentTags(context.agents(), context.shared().logins()::find));
         scheduler.probePortsWith(new AgentPorts(context.agents()));
-        scheduler.pullWith(new AgentImages(context.agents(), context.shared().secrets()::find));
+        scheduler.pullWith(new AgentImages(context.agents(), context.shared().logins()::find));
         return Started.serving(marathon(context)).withHealth(scheduler::health).withClose(scheduler::close);
     }
 

@@ -29,6 +29,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.overview.backups.VolumeBackups;
+import io.slipway.overview.images.RegistryLogins;
 import io.slipway.problems.ClusterProblems;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.lifecycle.Closers;
@@ -58,6 +59,7 @@ record SharedComponents(
         Epochs epochs,
         Admission admission,
         Secrets secrets,
+        RegistryLogins logins,
         Teams teams,
         Policies policies,
         Master master,
@@ -85,18 +87,21 @@ record SharedComponents(
         Secrets secrets = Secrets.start(Components.onSharedLoop(base), log);
         Teams teams = Teams.start(base.shared(), log);
         Policies policies = Policies.start(base.shared(), log, config.auth().on(), base.raft()::isFounding);
+        Sights sights = new Sights(teams::view, policies::state);
+        RegistryLogins logins = new RegistryLogins(secrets::find, sights::isOfOperators);
         Master master = Master.start(
-                config.master(), base.component("master"), log, secrets::find, new LaunchPolicy(policies, teams));
+                config.master(), base.component("master"), log, logins::find, new LaunchPolicy(policies, teams));
         EventHub hub = eventHub(process);
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
+        logins.follow(() -> scheduler.snapshot().root());
         scheduler.boundBudgetsWith(app -> policies.state().protectedPercent(app));
         scheduler.rebalanceIfFounding(base.raft()::isFounding);
         Jobs jobs = Jobs.start(jobs(config, scheduler), base.component("jobs"), log, master.schedulerGateway());
         MarathonApi marathon = new MarathonApi(
                 scheduler.api(), hub, info(config, config.scheduler()), process.metrics(), process.clock());
         AuthConfig authConfig = config.auth()
-                .withSights(new Sights(teams::view, policies::state))
+                .withSights(sights)
                 .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
                 .withPaths(Components.PATHS);
         Auth auth = auth(base, authConfig, leader);
@@ -116,6 +121,7 @@ record SharedComponents(
                 epochs,
                 admission,
                 secrets,
+                logins,
                 teams,
                 policies,
                 master,

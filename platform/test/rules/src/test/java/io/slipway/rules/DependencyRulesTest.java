@@ -100,6 +100,7 @@ class DependencyRulesTest {
             may("universe.kafkaconnect", SERVICE_SDK),
             may("universe.cassandra", SERVICE_SDK),
             may("universe.edge", SERVICE_SDK),
+            may("universe.registry", SERVICE_SDK),
             may("universe.postgresql", SERVICE_SDK),
             may("universe.controller", SERVICE_SDK),
             may("universe.jenkins", FRAMEWORK_SDK),
@@ -375,7 +376,7 @@ class DependencyRulesTest {
         onlyIn("org.apache.maven..", "io.slipway.artifacts..");
         onlyIn("org.apache.commons.compress..", "io.slipway.artifacts..");
         onlyIn("com.nimbusds..", "io.slipway.access.tokens..", "io.slipway.access.sso..");
-        onlyIn("at.favre.lib..", "io.slipway.access.passwords..");
+        onlyIn("at.favre.lib..", "io.slipway.access.passwords..", "io.slipway.universe.registry..");
         onlyIn("org.shredzone..", "io.slipway.universe.edge..");
         onlyIn("com.github.difflib..", "io.slipway.cli.deploy..");
         onlyIn("software.amazon..", "io.slipway.http.s3..");

@@ -51,7 +51,17 @@ final class ImageRecords {
 
     /** Whether a task with a login of this origin may use the engine's copy without asking the registry. */
     synchronized boolean mayUse(String image, String origin) {
-        return !images.has(image) || has(image, OPEN) || has(image, origin);
+        if (images.has(image)) {
+            return has(image, OPEN) || has(image, origin);
+        }
+        // The engine also finds an image by its digest if it was pulled by a tag.
+        int digest = image.indexOf('@');
+        List<String> tags = digest < 0
+                ? List.of()
+                : names().stream()
+                        .filter(name -> name.startsWith(image.substring(0, digest) + ":"))
+                        .toList();
+        return tags.stream().allMatch(tag -> mayUse(tag, origin));
     }
 
     /** @param own whether the engine did not have it before, so that it may be deleted again */

@@ -8,6 +8,8 @@ public enum Shows {
     OWN,
     /** As {@link #OWN}, but everything to load balancers. */
     ROUTES,
+    /** Everything to the tasks of apps that only operators define. Other requests are refused. */
+    OPERATORS_TASKS,
     /** Tasks in a format of Mesos, from which the front door removes what the caller does not see. */
     MESOS_TASKS,
     /** The request is refused. The default. */

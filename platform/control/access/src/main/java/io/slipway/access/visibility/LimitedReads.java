@@ -26,7 +26,12 @@ public record LimitedReads(Sights sights, HttpHandler inside) {
             case NO_DEFINITIONS, OWN -> inside.handle(limited);
             case ROUTES -> inside.handle(Verdict.isBalancer(who) || sights.isTaskOfOperators(who) ? request : limited);
             case MESOS_TASKS -> new MesosOutline(sight, inside).handle(limited);
-            case NOTHING -> CompletableFuture.completedStage(HttpResponse.message(403, Sight.hidden(request.path())));
+            case OPERATORS_TASKS -> sights.isTaskOfOperators(who) ? inside.handle(request) : hidden(request);
+            case NOTHING -> hidden(request);
         };
+    }
+
+    private static CompletionStage<HttpResponse> hidden(HttpRequest request) {
+        return CompletableFuture.completedStage(HttpResponse.message(403, Sight.hidden(request.path())));
     }
 }

@@ -70,13 +70,19 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
 
     /** Whether it is a task of an app that only admins and operators define. Those of frameworks run anybody's code. */
     boolean isTaskOfOperators(Identity who) {
-        PolicyState state = policies.get();
         return who.taskId()
                 .filter(id -> !id.contains("@"))
                 .map(Owners::ofTask)
-                .filter(path -> !path.isRoot() && teams.get().of(path).isEmpty())
-                .filter(path -> PolicyState.upwards(path).stream()
-                        .noneMatch(above -> state.at(above).confined()))
+                .filter(this::isOfOperators)
                 .isPresent();
+    }
+
+    /** Whether only admins and operators define the app at this path. */
+    public boolean isOfOperators(PathId path) {
+        PolicyState state = policies.get();
+        return !path.isRoot()
+                && teams.get().of(path).isEmpty()
+                && PolicyState.upwards(path).stream()
+                        .noneMatch(above -> state.at(above).confined());
     }
 }

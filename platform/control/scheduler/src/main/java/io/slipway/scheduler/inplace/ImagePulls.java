@@ -4,6 +4,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.PullLogin;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -158,7 +159,9 @@ public final class ImagePulls {
                         tasks.get(Math.min(container, tasks.size() - 1)),
                         digest == null ? image : image + "@" + digest,
                         force && digest == null,
-                        secret == null ? null : app.secrets().getOrDefault(secret, secret),
+                        secret == null
+                                ? PullLogin.path(app.id().toString(), image).orElse(null)
+                                : app.secrets().getOrDefault(secret, secret),
                         app.labels()),
                 app.version());
     }

@@ -2,6 +2,7 @@ package io.slipway.scheduler.tags;
 
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.template.TaskTemplate;
+import io.slipway.mesosapi.PullLogin;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * An image that a definition names by a tag.
  *
  * @param force whether the definition wants the registry's image even if the engine has one
- * @param secret the path of the secret with its login; null without one
+ * @param secret the path of the secret with its login, or of a {@link PullLogin}; null without one
  */
 public record ImageUse(
         String image, boolean force, @Nullable String secret) {
@@ -28,12 +29,16 @@ public record ImageUse(
                 .map(image -> new ImageUse(
                         image.image(),
                         image.forcePullImage(),
-                        image.pullSecret() == null ? null : spec.secrets().get(image.pullSecret())))
+                        image.pullSecret() == null
+                                ? PullLogin.path(spec.id().toString(), image.image())
+                                        .orElse(null)
+                                : spec.secrets().get(image.pullSecret())))
                 .toList();
     }
 
     /** Joins two uses of the same image. */
     public ImageUse and(ImageUse other) {
-        return new ImageUse(image, force || other.force, secret == null ? other.secret : secret);
+        boolean own = secret != null && !PullLogin.isOne(secret);
+        return new ImageUse(image, force || other.force, own || other.secret == null ? secret : other.secret);
     }
 }

@@ -1,0 +1,189 @@
+package io.slipway.universe.registry;
+
+import io.slipway.client.json.Json;
+import io.slipway.http.Forwarding;
+import io.slipway.http.HeadAsGet;
+import io.slipway.http.Headers;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.HttpTransport;
+import io.slipway.http.Query;
+import io.slipway.http.Servers;
+import io.slipway.runtime.loop.Failures;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks each request of the registry's API, and passes it on to Distribution. Thread-safe. */
+record Gate(
+        Logins logins, Distribution distribution, Store store, Pushes pushes, HttpTransport cluster, Executor worker)
+        implements HttpHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
+    private static final String NAME = "[a-z0-9][a-z0-9._-]*+(?:/[a-z0-9][a-z0-9._-]*+)*";
+    private static final int PATH_MAX = 512;
+    private static final Pattern PATH =
+            Pattern.compile("/v2/(" + NAME + ")/(manifests|blobs/uploads|blobs|tags|referrers)/([\\w.:=-]*)");
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        return logins.of(request.headers().first("Authorization"))
+                .thenCompose(rights ->
+                        rights.isEmpty() ? error(401, "UNAUTHORIZED", logins.hint()) : route(request, rights.get()))
+                .exceptionallyCompose(failure -> {
+                    LOG.warn(
+                            "{} {}: {}",
+                            request.method(),
+                            request.path(),
+                            Failures.cause(failure).toString());
+                    return error(
+                            503,
+                            "UNAVAILABLE",
+                            String.valueOf(Failures.cause(failure).getMessage()));
+                });
+    }
+
+    private CompletableFuture<HttpResponse> route(HttpRequest request, Rights rights) {
+        boolean reads = request.method().equals("GET");
+        if (reads && request.path().matches("/v2/?")) {
+            return CompletableFuture.completedFuture(relay(request, Servers.only(distribution.address())));
+        }
+        if (reads && request.path().equals("/v2/_catalog")) {
+            return CompletableFuture.supplyAsync(() -> catalog(request.query(), rights), worker);
+        }
+        Matcher path = PATH.matcher(request.path());
+        if (request.path().length() > PATH_MAX || !path.matches()) {
+            return error(404, "UNSUPPORTED", request.path() + " is no path of a registry");
+        }
+        String repository = path.group(1);
+        String kind = path.group(2);
+        Optional<String> refusal = rights.refusal(repository, !reads || kind.equals("blobs/uploads"));
+        if (refusal.isPresent()) {
+            return error(403, "DENIED", refusal.get());
+        }
+        if (request.method().equals("DELETE") && !kind.equals("blobs/uploads")) {
+            return kind.equals("manifests")
+                    ? CompletableFuture.supplyAsync(() -> objection(repository, path.group(3)), worker)
+                            .thenCompose(why -> why.isPresent() ? error(403, "DENIED", why.get()) : push(request))
+                    : error(
+                            405,
+                            "UNSUPPORTED",
+                            "images may need this layer; delete their manifests, and let retention free it");
+        }
+        if (request.method().equals("POST")
+                && !request.query().all("from").stream().allMatch(from -> from.matches(NAME) && rights.mayPull(from))) {
+            // A mount would copy a layer of another team. Without it the client uploads the layer.
+            return pushes.arrive()
+                    .thenCompose(open -> distribution.send("POST", request.path()))
+                    .thenApply(Forwarding::toClient);
+        }
+        if (!reads && kind.equals("manifests")) {
+            LOG.info("{} pushes {} {}", rights.name(), repository, path.group(3));
+        }
+        // A client that finds a layer does not upload it, and relies on it until its push has ended.
+        boolean checks =
+                HeadAsGet.sentMethod(request).equals("HEAD") && rights.mayPush(repository) && kind.equals("blobs");
+        return !reads || checks
+                ? push(request)
+                : CompletableFuture.completedFuture(relay(request, Servers.only(distribution.address())));
+    }
+
+    private Optional<String> objection(String repository, String reference) {
+        try {
+            return Retention.objection(store.read(repository), reference, Needs.ask(cluster));
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private HttpResponse catalog(Query query, Rights rights) {
+        String last = query.first("last").orElse("");
+        int count = query.first("n")
+                .filter(text -> text.matches("[1-9]\\d{0,8}"))
+                .map(Integer::parseInt)
+                .orElse(Integer.MAX_VALUE);
+        try {
+            List<String> names = store.names().stream()
+                    .filter(name -> rights.mayPull(name) && name.compareTo(last) > 0)
+                    .toList();
+            List<String> page = names.stream().limit(count).toList();
+            HttpResponse answer = HttpResponse.json(
+                    200, Json.object().with("repositories", Json.texts(page)).toString());
+            return names.size() <= count
+                    ? answer
+                    : answer.withHeaders(answer.headers()
+                            .with(
+                                    "Link",
+                                    "</v2/_catalog?n=" + count + "&last=" + page.get(count - 1) + ">; rel=\"next\""));
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private CompletableFuture<HttpResponse> push(HttpRequest request) {
+        return pushes.arrive().thenApply(open -> relay(request, new PushRequest(distribution.address(), pushes)));
+    }
+
+    private HttpResponse relay(HttpRequest request, Servers server) {
+        // Distribution also reads the parameters of a mount from a form in the body.
+        Headers headers =
+                request.method().equals("POST") ? request.headers().without("content-type"::equals) : request.headers();
+        return new HttpResponse.Relay(
+                Headers.NONE, server, 0, distribution.authorized(headers), (name, value) -> Optional.of(value));
+    }
+
+    private static CompletableFuture<HttpResponse> error(int status, String code, String message) {
+        Json error = Json.object().with("code", code).with("message", message);
+        HttpResponse answer = HttpResponse.json(
+                status, Json.object().with("errors", Json.array(List.of(error))).toString());
+        Headers headers = answer.headers().with("Docker-Distribution-Api-Version", "registry/2.0");
+        return CompletableFuture.completedFuture(answer.withHeaders(
+                status == 401 ? headers.with("WWW-Authenticate", "Basic realm=\"registry\"") : headers));
+    }
+
+    /** Counts as a request of a push from its start to its end. */
+    private static final class PushRequest implements Servers, Servers.Attempt {
+        private final URI server;
+        private final Pushes pushes;
+        private final AtomicBoolean tried = new AtomicBoolean();
+        private final AtomicBoolean ended = new AtomicBoolean();
+
+        PushRequest(URI server, Pushes pushes) {
+            this.server = server;
+            this.pushes = pushes;
+        }
+
+        @Override
+        public Optional<Attempt> next() {
+            return !tried.getAndSet(true) && pushes.begin() ? Optional.of(this) : Optional.empty();
+        }
+
+        @Override
+        public URI server() {
+            return server;
+        }
+
+        @Override
+        public void answered(int status) {}
+
+        @Override
+        public void failed() {}
+
+        @Override
+        public void ended() {
+            if (!ended.getAndSet(true)) {
+                pushes.end();
+            }
+        }
+    }
+}
