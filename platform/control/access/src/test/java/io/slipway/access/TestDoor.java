@@ -49,7 +49,17 @@ public final class TestDoor {
     public static final BearerToken JOIN_TOKEN = new BearerToken("0123456789abcdef");
 
     private static final Component OTHERS = Component.of(
-                    "others", "/", "/package", "/service", "/mesos", "/agent", "/system", "/v2/routes", "/v2/later")
+                    "others",
+                    "/",
+                    "/package",
+                    "/service",
+                    "/mesos",
+                    "/agent",
+                    "/system",
+                    "/v2/routes",
+                    "/v2/later",
+                    "/v2/images")
+            .passes(Route.passed("GET", "/v2/images", Need.VIEW, "").shows(Shows.OPERATORS_TASKS))
             .passes(Route.passed("HEAD", "/", Need.OPEN, ""))
             .passes(Route.passed("GET", "/package/locks/{hash}", Need.OPEN, ""))
             .passes(Route.passed("GET", "/", Need.VIEW, ""))

@@ -80,6 +80,20 @@ class PinnedImagesTest {
     }
 
     @Test
+    void aRegistryIsToldOfEarlierVersionsAlsoOfARemovedApp() {
+        runThenMoveTheTag(() -> release(APP, "rolling"));
+        String templates = "'env':{'AGENTS':'image=r.example:5000/ci/java:21, http://r.example/page'},'cmd':'two'";
+        release(APP.replace("'cmd':'one'", templates), "rolling");
+        assertRuns(1, BAD);
+        assertThat(cluster.await(cluster.scheduler().keptImages()).names())
+                .containsOnly("api", "api@" + GOOD, "api@" + BAD, "r.example:5000/ci/java:21");
+
+        cluster.await(cluster.api().deleteApp(id("/web"), false, PLAIN));
+        cluster.untilDone();
+        assertThat(cluster.await(cluster.scheduler().keptImages()).names()).contains("api");
+    }
+
+    @Test
     void aRollbackRestoresItAndTheSameFileDoesNot() {
         RunSpec first = runThenMoveTheTag(() -> release(APP, "rolling"));
         release(APP.replace("one", "two"), "rolling");

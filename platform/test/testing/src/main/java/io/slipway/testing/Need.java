@@ -44,6 +44,7 @@ public enum Need {
     NETWORK_TOOLS("network tools (apt-get install iproute2 nftables conntrack)", programs("ip", "nft", "conntrack")),
     NODE("Node.js and npm (apt-get install npm)", programs("node", "npm")),
     OPENSSL("OpenSSL (apt-get install openssl)", programs("openssl")),
+    SKOPEO("skopeo (apt-get install skopeo)", programs("skopeo")),
     PEBBLE("Pebble (apt-get install pebble)", programs("pebble")),
     PODMAN("Podman (apt-get install podman catatonit)", programs("podman", "catatonit")),
     POSTGRESQL(

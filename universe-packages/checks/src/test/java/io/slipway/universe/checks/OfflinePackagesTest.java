@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** These packages need no network. Add a library that is missing here to lib-programs in distribution/pom.xml. */
 class OfflinePackagesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"E/edge", "P/postgresql"})
+    @ValueSource(strings = {"E/edge", "P/postgresql", "R/registry"})
     void theReleaseHasAllTheirLibraries(String name, @TempDir Path folder) throws IOException {
         Path releases = Checkout.path("universe-packages/packages/" + name);
         int newest = 0;

@@ -14,6 +14,7 @@ import io.slipway.runtime.loop.Failures;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,9 +32,16 @@ record Gate(
         implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
     private static final String NAME = "[a-z0-9][a-z0-9._-]*+(?:/[a-z0-9][a-z0-9._-]*+)*";
+    private static final String CATALOG = "/v2/_catalog";
+    private static final String UPLOADS = "/blobs/uploads/";
     private static final int PATH_MAX = 512;
     private static final Pattern PATH =
             Pattern.compile("/v2/(" + NAME + ")/(manifests|blobs/uploads|blobs|tags|referrers)/([\\w.:=-]*)");
+
+    /** The server streams these requests, and gives the gate neither their body nor their query. */
+    static boolean isRelayed(String path) {
+        return !path.equals(CATALOG) && !path.endsWith(UPLOADS);
+    }
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
@@ -58,7 +66,7 @@ record Gate(
         if (reads && request.path().matches("/v2/?")) {
             return CompletableFuture.completedFuture(relay(request, Servers.only(distribution.address())));
         }
-        if (reads && request.path().equals("/v2/_catalog")) {
+        if (reads && request.path().equals(CATALOG)) {
             return CompletableFuture.supplyAsync(() -> catalog(request.query(), rights), worker);
         }
         Matcher path = PATH.matcher(request.path());
@@ -67,9 +75,11 @@ record Gate(
         }
         String repository = path.group(1);
         String kind = path.group(2);
+        boolean checksLayer = HeadAsGet.sentMethod(request).equals("HEAD") && kind.equals("blobs");
         Optional<String> refusal = rights.refusal(repository, !reads || kind.equals("blobs/uploads"));
         if (refusal.isPresent()) {
-            return error(403, "DENIED", refusal.get());
+            // An answer to HEAD has no text. After a 404 the client starts the upload, and shows why that is refused.
+            return error(checksLayer ? 404 : 403, "DENIED", refusal.get());
         }
         if (request.method().equals("DELETE") && !kind.equals("blobs/uploads")) {
             return kind.equals("manifests")
@@ -80,22 +90,36 @@ record Gate(
                             "UNSUPPORTED",
                             "images may need this layer; delete their manifests, and let retention free it");
         }
-        if (request.method().equals("POST")
-                && !request.query().all("from").stream().allMatch(from -> from.matches(NAME) && rights.mayPull(from))) {
-            // A mount would copy a layer of another team. Without it the client uploads the layer.
-            return pushes.arrive()
-                    .thenCompose(open -> distribution.send("POST", request.path()))
-                    .thenApply(Forwarding::toClient);
+        if (request.method().equals("POST") || request.path().endsWith(UPLOADS)) {
+            return request.method().equals("POST") && request.path().endsWith(UPLOADS)
+                    ? startUpload(request, rights)
+                    : error(405, "UNSUPPORTED", "an upload starts with POST /v2/" + repository + UPLOADS);
         }
         if (!reads && kind.equals("manifests")) {
             LOG.info("{} pushes {} {}", rights.name(), repository, path.group(3));
         }
         // A client that finds a layer does not upload it, and relies on it until its push has ended.
-        boolean checks =
-                HeadAsGet.sentMethod(request).equals("HEAD") && rights.mayPush(repository) && kind.equals("blobs");
-        return !reads || checks
+        return !reads || (checksLayer && rights.mayPush(repository))
                 ? push(request)
                 : CompletableFuture.completedFuture(relay(request, Servers.only(distribution.address())));
+    }
+
+    /** Passes on nothing but a mount that it has checked. Without the mount, the client uploads the layer itself. */
+    private CompletableFuture<HttpResponse> startUpload(HttpRequest request, Rights rights) {
+        String mount = request.query()
+                .first("from")
+                .filter(from -> from.length() <= PATH_MAX && from.matches(NAME) && rights.mayPull(from))
+                .map(from -> new Query(Map.of(
+                                "from", List.of(from), "mount", request.query().all("mount")))
+                        .written())
+                .orElse("");
+        return pushes.arrive()
+                .thenCompose(open -> pushes.begin()
+                        ? distribution
+                                .send("POST", request.path() + mount)
+                                .whenComplete((answer, failure) -> pushes.end())
+                                .thenApply(Forwarding::toClient)
+                        : startUpload(request, rights));
     }
 
     private Optional<String> objection(String repository, String reference) {
@@ -135,11 +159,12 @@ record Gate(
     }
 
     private HttpResponse relay(HttpRequest request, Servers server) {
-        // Distribution also reads the parameters of a mount from a form in the body.
-        Headers headers =
-                request.method().equals("POST") ? request.headers().without("content-type"::equals) : request.headers();
         return new HttpResponse.Relay(
-                Headers.NONE, server, 0, distribution.authorized(headers), (name, value) -> Optional.of(value));
+                Headers.NONE,
+                server,
+                0,
+                distribution.authorized(request.headers()),
+                (name, value) -> Optional.of(value));
     }
 
     private static CompletableFuture<HttpResponse> error(int status, String code, String message) {

@@ -23,6 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the rights of a request by its HTTP Basic login. Thread-safe. */
 final class Logins {
+    static final String WHOAMI = "/acs/api/v1/auth/whoami";
+
     /** For so long a revoked token or role still works. A push has many requests. */
     private static final Duration REMEMBERED = Duration.ofSeconds(5);
 
@@ -122,8 +124,7 @@ final class Logins {
 
     private static CompletableFuture<Optional<Rights>> ofAccount(Teams teams, String token) {
         return teams.cluster()
-                .send(HttpRequest.get("/acs/api/v1/auth/whoami")
-                        .withHeaders(Headers.of("Authorization", "token=" + token)))
+                .send(HttpRequest.get(WHOAMI).withHeaders(Headers.of("Authorization", "token=" + token)))
                 .thenApply(answer -> {
                     if (answer.status() == 401) {
                         return Optional.empty();

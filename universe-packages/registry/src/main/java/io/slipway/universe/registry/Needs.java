@@ -48,8 +48,8 @@ record Needs(Map<String, Set<String>> references) {
             if (images.isArray() && answer.headers().first("X-Slipway-Stale").isEmpty()) {
                 return of(images.texts());
             }
-            why = answer.status() == 403
-                    ? "it only tells a registry that an operator has installed outside the paths of teams"
+            why = answer.status() == 401 || answer.status() == 403
+                    ? "it only tells a viewer of / in service.account-token, or with TLS a registry outside of teams"
                     : "its answer was " + answer.status() + " "
                             + (answer.status() == 200 ? "without a current list" : answer.text());
         } catch (CompletionException | JsonException e) {

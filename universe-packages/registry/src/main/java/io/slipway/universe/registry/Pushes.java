@@ -52,6 +52,7 @@ final class Pushes {
         CompletableFuture<Boolean> held;
         synchronized (this) {
             held = open;
+            lastNanos = clock.nanoTime(); // the next run must not overtake those that have waited
         }
         held.complete(true);
     }

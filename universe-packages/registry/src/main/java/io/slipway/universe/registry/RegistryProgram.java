@@ -1,9 +1,11 @@
 package io.slipway.universe.registry;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.Secrets;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.RegistryKey;
 import io.slipway.http.SiteGuard;
@@ -27,7 +29,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +66,9 @@ public final class RegistryProgram {
             throws IOException, InterruptedException {
         Clock clock = Clock.system();
         Path sandbox = Path.of("").toAbsolutePath();
-        HttpTransport cluster = TaskConnection.of(environment);
+        HttpTransport cluster = connection(
+                environment,
+                environment.getOrDefault("SLIPWAY_ACCOUNT_TOKEN", environment.getOrDefault("SLIPWAY_TOKEN", "")));
         Logins logins = new Logins(
                 settings.users() ? Optional.of(Files.readString(sandbox.resolve("users"))) : Optional.empty(),
                 settings.teams() ? Optional.of(teams(settings, environment, cluster)) : Optional.empty(),
@@ -112,7 +115,7 @@ public final class RegistryProgram {
                 Duration.ofMinutes(10),
                 usual.stopTimeout(),
                 tls,
-                path -> true);
+                Gate::isRelayed);
         // Like Distribution, it answers under every host name.
         return HttpServer.start(
                 config,
@@ -121,13 +124,32 @@ public final class RegistryProgram {
                         guarded.handle(request.withHeaders(request.headers().with(SiteGuard.PASSED, "1"))));
     }
 
-    /** Tells the masters the addresses of this registry and the key for the logins of tasks. */
     private static Logins.Teams teams(
             RegistrySettings settings, Map<String, String> environment, HttpTransport cluster) {
-        if (environment.getOrDefault("SLIPWAY_TOKEN", "").isBlank()) {
-            throw new ConfigException(
-                    List.of("security.teams needs a cluster with logins; use security.users without them"));
+        HttpTransport anonymous = connection(environment, "");
+        int status = anonymous.send(HttpRequest.get(Logins.WHOAMI)).join().status();
+        if (status != 401) {
+            throw new ConfigException(List.of("security.teams needs a cluster with logins, but " + Logins.WHOAMI
+                    + " answers " + status + " without one; use security.users instead"));
         }
+        try {
+            return new Logins.Teams(
+                    anonymous, shareKey(settings, cluster), settings.retention().shared());
+        } catch (ClientException e) {
+            throw new ConfigException(
+                    List.of("security.teams: cannot store the key for the logins of tasks: " + e.getMessage()
+                            + ". Without TLS, set service.account-token to the secret with the token of a developer of "
+                            + settings.app()));
+        }
+    }
+
+    private static HttpTransport connection(Map<String, String> environment, String token) {
+        return TaskConnection.of(
+                Map.of("SLIPWAY_URL", environment.getOrDefault("SLIPWAY_URL", ""), "SLIPWAY_TOKEN", token.strip()));
+    }
+
+    /** Tells the masters the addresses of this registry and the key for the logins of tasks. */
+    private static String shareKey(RegistrySettings settings, HttpTransport cluster) {
         Secrets secrets = new SlipwayClient(cluster).secrets();
         String path = settings.app().substring(1) + "/" + RegistryKey.SECRET;
         Optional<String> stored = secrets.find(path);
@@ -142,10 +164,7 @@ public final class RegistryProgram {
         } else if (!stored.get().equals(value)) {
             secrets.change(path, value);
         }
-        Map<String, String> anonymous = new HashMap<>(environment);
-        anonymous.remove("SLIPWAY_TOKEN");
-        return new Logins.Teams(
-                TaskConnection.of(anonymous), key, settings.retention().shared());
+        return key;
     }
 
     private static Optional<String> key(String secret) {

@@ -31,7 +31,7 @@ record RegistrySettings(
     /** @throws ConfigException with all problems */
     static RegistrySettings of(Map<String, String> environment) {
         TaskSettings task = new TaskSettings(environment);
-        int port = task.port("api");
+        int port = task.port("API");
         Pattern kept = Pattern.compile(Stream.of(task.text("GATE_KEEP_TAGS", "").split(","))
                 .map(glob -> Pattern.quote(glob.strip()).replace("*", "\\E.*\\Q"))
                 .collect(Collectors.joining("|")));
@@ -45,7 +45,7 @@ record RegistrySettings(
         RegistrySettings settings = new RegistrySettings(
                 app,
                 port,
-                task.port("health"),
+                task.port("HEALTH"),
                 task.required("GATE_PROGRAM"),
                 addresses,
                 !task.text("GATE_CERTIFICATE", "").isEmpty(),

@@ -164,6 +164,15 @@ class ImagesTest {
     }
 
     @Test
+    void theDigestOfAnImageThatWasPulledByItsTagNeedsTheLoginToo() throws IOException {
+        ImageRecords records = new ImageRecords(folder.resolve("images.json"));
+        records.add("r.example/shop/web:1", List.of("shop"), true, Instant.EPOCH);
+        assertThat(records.mayUse("r.example/shop/web@sha256:a", "shop")).isTrue();
+        assertThat(records.mayUse("r.example/shop/web@sha256:a", "bank")).isFalse();
+        assertThat(records.mayUse("r.example/shop/web2@sha256:a", "bank")).isTrue();
+    }
+
+    @Test
     void aSecretKeepsItsImagesWhenItsPasswordChanges() throws IOException {
         assertThat(origins("shop/login", "monday"))
                 .containsAnyElementsOf(origins("shop/login", "tuesday"))

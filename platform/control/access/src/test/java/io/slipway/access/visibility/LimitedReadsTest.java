@@ -70,6 +70,16 @@ class LimitedReadsTest {
                 .isTrue();
     }
 
+    @Test
+    void theNeededImagesAreGivenWholeOrNotAtAll() {
+        door.policies = PolicyState.EMPTY.withSwitches(true, true);
+        String path = "/v2/images";
+        assertThat(sightOf(ofTask("registry.instance-1._app.1").withPath(path)).isLimited())
+                .isFalse();
+        assertThat(door.ask(ofTask("spark@driver-1").withPath(path)).status()).isEqualTo(403);
+        assertThat(door.ask(shop, "GET", path, "").status()).isEqualTo(403);
+    }
+
     @ParameterizedTest
     @EnumSource(Format.class)
     void executorsAndFrameworksKeepOnlyTheirOutline(Format format) {
