@@ -213,12 +213,14 @@ class RegistrySystemTest {
                 cli("shop-ci", "pod image /shop/pair --container one").out().strip();
         assertThat(attempt("shop-ci", "pod image /shop/pair").err()).contains("one, two");
 
-        for (String image : List.of(registry + "/shop/web@" + digest, byTag)) {
-            assertThat(engine.docker("image", "inspect", image)).isNotBlank();
+        assertThat(engine.docker("image", "inspect", byTag, registry + "/shop/web@" + digest))
+                .isNotBlank();
+        for (String image : List.of(registry + "/shop/web@" + digest, byTag, registry + "/bank/ledger@" + digest)) {
             Slipway.Outcome refused =
                     attempt("bank-ci", "deploy --max-failures 1 -f " + app("/bank/web") + " --var image=" + image);
             assertThat(refused.exitCode()).isEqualTo(1);
-            assertThat(refused.out() + refused.err()).contains("a task of /bank may not pull shop/web");
+            assertThat(refused.out() + refused.err())
+                    .contains(image.contains("/shop/") ? "a task of /bank may not pull shop/web" : "manifest unknown");
             assertThat(attempt("bank-ci", "app image /bank/web").exitCode()).isEqualTo(1);
             attempt("bank-ci", "app remove /bank/web --force --wait");
         }

@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class Images {
     /** Engines report nothing while they receive an archive. */
     private static final Duration LOAD_TIMEOUT = Duration.ofHours(1);
+
+    private static final Pattern REFUSAL =
+            Pattern.compile("(?i)denied|unauthorized|forbidden|no basic auth|(manifest|name) unknown");
 
     private final Engine engine;
     private final DockerSettings settings;
@@ -97,11 +101,15 @@ final class Images {
                 return;
             }
             List<String> origins = wanted.login().origins(wanted.name());
-            if (present.isEmpty()
-                    || wanted.force()
-                    || origins.stream().noneMatch(origin -> records.mayUse(name, origin))) {
+            boolean foreign = present.isPresent() && origins.stream().noneMatch(origin -> records.mayUse(name, origin));
+            if (present.isEmpty() || wanted.force() || foreign) {
                 Logins.Attempt login = wanted.login().attempt(wanted.name());
                 try {
+                    // A mirror of Docker Hub may lack an image that the pull then finds.
+                    if (wanted.name().hasDigest()
+                            && (foreign || !wanted.name().registry().equals(ImageName.DOCKER_HUB))) {
+                        requireAccess(wanted.name(), login.headers(), foreign);
+                    }
                     pull(wanted, login.headers(), progress);
                 } catch (EngineException e) {
                     throw new IOException(e.getMessage() + login.remark(), e);
@@ -174,6 +182,23 @@ final class Images {
         loaded.ifPresent(
                 image -> records.add(image.name(), List.of(wanted.bundled(), ImageRecords.OPEN), own, clock.now()));
         return loaded.isPresent();
+    }
+
+    /**
+     * Docker pulls a digest that it has, under any name, without asking the registry for it. Podman always asks,
+     * and answers this request with 404.
+     *
+     * @param foreign whether the engine has the image from another login; otherwise only a refusal counts
+     */
+    private void requireAccess(ImageName name, Map<String, String> login, boolean foreign) throws EngineException {
+        try {
+            Engine.Call call = new Engine.Call("GET", "/distribution/" + name + "/json", login, null, null);
+            JsonNode unused = engine.within(settings.pullStall(), call, Engine::json);
+        } catch (EngineException e) {
+            if (REFUSAL.matcher(String.valueOf(e.getMessage())).find() || (foreign && e.status() != 404)) {
+                throw e;
+            }
+        }
     }
 
     private void pull(Wanted wanted, Map<String, String> headers, Consumer<String> words) throws EngineException {
