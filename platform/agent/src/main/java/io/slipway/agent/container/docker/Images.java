@@ -195,7 +195,7 @@ final class Images {
             Engine.Call call = new Engine.Call("GET", "/distribution/" + name + "/json", login, null, null);
             JsonNode unused = engine.within(settings.pullStall(), call, Engine::json);
         } catch (EngineException e) {
-            if (REFUSAL.matcher(String.valueOf(e.getMessage())).find() || (foreign && e.status() != 404)) {
+            if (REFUSAL.matcher(String.valueOf(e.getMessage())).find() || (foreign && !e.isNotFound())) {
                 throw e;
             }
         }
