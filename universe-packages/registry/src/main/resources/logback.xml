@@ -9,4 +9,6 @@
         <appender-ref ref="OUT"/>
     </root>
     <logger name="org.eclipse.jetty" level="WARN"/>
+    <!-- The relay trusts all servers, and only talks to Distribution on loopback. -->
+    <logger name="org.eclipse.jetty.util.ssl.SslContextFactory.config" level="ERROR"/>
 </configuration>

@@ -80,7 +80,6 @@ record SharedComponents(
         NodeNetwork network) {
     /** @param leader the components of the leader, as a node of the cluster */
     static SharedComponents start(Foundation base, HttpTransport leader, Epochs epochs) {
-        ProcessContext process = base.process();
         ControlPlane.Config config = base.config();
         ReplicatedLog log = base.log();
         Admission admission = Admission.start(base.shared(), log);
@@ -91,26 +90,16 @@ record SharedComponents(
         RegistryLogins logins = new RegistryLogins(secrets::find, sights::isOfOperators);
         Master master = Master.start(
                 config.master(), base.component("master"), log, logins::find, new LaunchPolicy(policies, teams));
-        EventHub hub = eventHub(process);
+        EventHub hub = eventHub(base.process());
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
         logins.follow(() -> scheduler.snapshot().root());
         scheduler.boundBudgetsWith(app -> policies.state().protectedPercent(app));
         scheduler.rebalanceIfFounding(base.raft()::isFounding);
         Jobs jobs = Jobs.start(jobs(config, scheduler), base.component("jobs"), log, master.schedulerGateway());
-        MarathonApi marathon = new MarathonApi(
-                scheduler.api(), hub, info(config, config.scheduler()), process.metrics(), process.clock());
-        AuthConfig authConfig = config.auth()
-                .withSights(sights)
-                .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
-                .withPaths(Components.PATHS);
-        Auth auth = auth(base, authConfig, leader);
-        Started plans = plans(base, scheduler, teams);
-        ClusterNames names = process.closers()
-                .add(
-                        "names",
-                        new ClusterNames(
-                                base.shared(), master, scheduler.endpoints(), base.raft(), base.leadership(), leader));
+        MarathonApi marathon = marathon(base, scheduler, hub);
+        Auth auth = auth(base, authConfig(base, sights), leader);
+        ClusterNames names = names(base, master, scheduler, leader);
         ClusterProblems problems = new ClusterProblems(base.component("problems"), log);
         TeamDisks disks = new TeamDisks(teams, master, scheduler);
         Folders folders = new Folders(
@@ -133,11 +122,14 @@ record SharedComponents(
                         Components.onSharedLoop(base),
                         policies,
                         teams,
-                        new NameGuard(teams::view, auth::pathsOfDevelopers, process.metrics()),
+                        new NameGuard(
+                                teams::view,
+                                auth::pathsOfDevelopers,
+                                base.process().metrics()),
                         disks.quotas(),
                         (before, after) -> folders.known().checkLimits(before, after),
                         new Inventories(master, scheduler, jobs, auth)),
-                plans,
+                plans(base, scheduler, teams),
                 new UsageFeed(),
                 new VolumeBackups(Components.onSharedLoop(base), log),
                 problems,
@@ -153,6 +145,30 @@ record SharedComponents(
     /** An API for components that call it for a user, with the checks of the front door. */
     HttpTransport onBehalf(HttpHandler api, String prefix) {
         return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
+    }
+
+    private static MarathonApi marathon(Foundation base, Scheduler scheduler, EventHub hub) {
+        ServerInfo info = info(base.config(), base.config().scheduler());
+        return new MarathonApi(
+                scheduler.api(),
+                hub,
+                info,
+                base.process().metrics(),
+                base.process().clock());
+    }
+
+    private static AuthConfig authConfig(Foundation base, Sights sights) {
+        return base.config()
+                .auth()
+                .withSights(sights)
+                .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
+                .withPaths(Components.PATHS);
+    }
+
+    private static ClusterNames names(Foundation base, Master master, Scheduler scheduler, HttpTransport leader) {
+        ClusterNames names =
+                new ClusterNames(base.shared(), master, scheduler.endpoints(), base.raft(), base.leadership(), leader);
+        return base.process().closers().add("names", names);
     }
 
     private static NodeNetwork network(Foundation base, ClusterNames names, HttpTransport leader) {
