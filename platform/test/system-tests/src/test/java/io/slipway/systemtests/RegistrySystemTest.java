@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two teams use the package {@code registry} with real Distribution, skopeo and Docker, on a host of their own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.SKOPEO, Need.OPENSSL})
 @LongTest(
-        seconds = 200,
+        seconds = 140,
         guards = {"registry", "overview"})
 @SystemTest
 class RegistrySystemTest {
