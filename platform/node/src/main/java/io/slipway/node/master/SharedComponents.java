@@ -93,9 +93,7 @@ record SharedComponents(
         EventHub hub = eventHub(base.process());
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
-        logins.follow(() -> scheduler.snapshot().root());
-        scheduler.boundBudgetsWith(app -> policies.state().protectedPercent(app));
-        scheduler.rebalanceIfFounding(base.raft()::isFounding);
+        connect(base, scheduler, policies, logins);
         Jobs jobs = Jobs.start(jobs(config, scheduler), base.component("jobs"), log, master.schedulerGateway());
         MarathonApi marathon = marathon(base, scheduler, hub);
         Auth auth = auth(base, authConfig(base, sights), leader);
@@ -145,6 +143,12 @@ record SharedComponents(
     /** An API for components that call it for a user, with the checks of the front door. */
     HttpTransport onBehalf(HttpHandler api, String prefix) {
         return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
+    }
+
+    private static void connect(Foundation base, Scheduler scheduler, Policies policies, RegistryLogins logins) {
+        logins.follow(() -> scheduler.snapshot().root());
+        scheduler.boundBudgetsWith(app -> policies.state().protectedPercent(app));
+        scheduler.rebalanceIfFounding(base.raft()::isFounding);
     }
 
     private static MarathonApi marathon(Foundation base, Scheduler scheduler, EventHub hub) {
