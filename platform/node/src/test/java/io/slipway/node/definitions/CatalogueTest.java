@@ -6,6 +6,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.slipway.agent.restart.RestartRule;
+import io.slipway.cli.definition.Declarations;
 import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.Misspellings;
@@ -42,6 +43,11 @@ class CatalogueTest {
     @EnumSource(Kind.class)
     void theSchemasAreCurrent(Kind kind) throws IOException {
         GeneratedFile.check("schemas/" + kind.noun() + ".json", Schema.of(kind));
+    }
+
+    @Test
+    void theSchemaOfFoldersIsCurrent() throws IOException {
+        GeneratedFile.check("schemas/folder.json", Schema.of("folder", Declarations.SHAPE));
     }
 
     @Test

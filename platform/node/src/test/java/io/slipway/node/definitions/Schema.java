@@ -1,5 +1,6 @@
 package io.slipway.node.definitions;
 
+import io.slipway.cli.definition.Declarations;
 import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.catalogue.Field;
@@ -19,8 +20,12 @@ final class Schema {
     private final Map<String, String> definitions = new LinkedHashMap<>();
 
     static String of(Kind kind) {
+        return of(kind.noun(), kind.shape());
+    }
+
+    static String of(String noun, Shape.Struct shape) {
         Schema schema = new Schema();
-        Json root = schema.of(kind.shape()).get("allOf");
+        Json root = schema.of(shape).get("allOf");
         String all = schema.definitions.entrySet().stream()
                 .map(one -> Json.of(one.getKey()) + ":" + one.getValue())
                 .collect(Collectors.joining(",\n"));
@@ -28,7 +33,7 @@ final class Schema {
                 {"$schema":"http://json-schema.org/draft-07/schema#","title":"Slipway %s","allOf":%s,"definitions":{
                 %s
                 }}
-                """.formatted(kind.noun(), root, all);
+                """.formatted(noun, root, all);
     }
 
     private Json of(Shape shape) {
@@ -79,7 +84,8 @@ final class Schema {
         List<Field> fields = struct.fields().values().stream()
                 .filter(field -> !struct.name().equals("ReleaseJob") || field.use() != Field.Use.SHORT)
                 .toList();
-        boolean top = Stream.of(Kind.values()).anyMatch(kind -> kind.shape().equals(struct));
+        boolean top = struct.equals(Declarations.SHAPE)
+                || Stream.of(Kind.values()).anyMatch(kind -> kind.shape().equals(struct));
         String head = type("object")
                 .with("additionalProperties", false)
                 .with("patternProperties", top ? Json.object().with("^(x-|\\$schema$)", Json.object()) : Json.MISSING)

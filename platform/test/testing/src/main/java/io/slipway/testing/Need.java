@@ -63,6 +63,10 @@ public enum Need {
             "programs for images (apt-get install nginx-light postgresql-15 python3-pip python3-pg8000 python3-redis)",
             programs("/usr/sbin/nginx", "/usr/lib/postgresql/15/bin/initdb")
                     + " && /usr/bin/python3.11 -c 'import pip, pg8000, redis'"),
+    SOPS(
+            "sops and age (micromamba create -p ~/.cache/sops --override-channels -c conda-forge go-sops;"
+                    + " apt-get install age)",
+            programs("age-keygen") + " && [ -x \"$HOME/.cache/sops/bin/sops\" ]"),
     WIREGUARD("WireGuard (apt-get install wireguard-tools wireguard-go)", programs("wg", "wireguard-go")),
     SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
 

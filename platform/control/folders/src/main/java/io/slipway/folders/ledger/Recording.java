@@ -62,7 +62,7 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
                 folder.preview().isPresent() == change.preview().isPresent(),
                 id
                         + (change.preview().isPresent()
-                                ? " is no preview and cannot become one, because its data would be deleted; choose another path"
+                                ? " is no preview and cannot become one, because its data would be deleted;" + " choose another path"
                                 : " is a preview, and ends with its data; add --preview, or choose another path")));
         return change.preview().map(terms -> {
             require(

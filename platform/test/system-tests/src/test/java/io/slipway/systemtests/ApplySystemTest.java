@@ -1,0 +1,246 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.Await;
+import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keeps a cluster in folders, with the real sops. */
+@LongTest(
+        seconds = 280,
+        guards = {"folders", "cli"})
+@SystemTest
+@Needs({Need.SOPS, Need.ROOT})
+class ApplySystemTest {
+    private static final String APPLY = "slipway apply team ";
+    private static final String NOTHING = "0 created, 0 changed, 0 removed";
+    private static final String TEAM = """
+            mkdir -p team/config
+            age-keygen -o key.txt 2>/dev/null
+            echo 'api: first-value' >team/values.yaml
+            sops -e -i --age "$(age-keygen -y key.txt)" team/values.yaml
+            echo '{"id": "a dashboard"}' >team/config/board.json
+            cat >team/folder.yaml <<'END'
+            folder: {name: team, path: /shop}
+            secrets:
+              shop/api: {sops: values.yaml}
+              shop/spare: {generate: true}
+            END
+            cat >team/web.yaml <<'END'
+            id: /shop/web
+            cmd: echo "has $API"; exec sleep 3600
+            cpus: 0.1
+            mem: 32Mi
+            env: {API: {fromSecret: shop/api}, PASSWORD: plain-one}
+            files: [{path: board.json, from: config/board.json}]
+            autoscale: {min: 1, max: 3, cpu: 90}
+            END
+            cat >team/db.yaml <<'END'
+            id: /shop/db
+            cmd: test -s data/row || date +%s%N >data/row; cat data/row; exec sleep 3600
+            cpus: 0.1
+            mem: 32Mi
+            container: {type: MESOS, volumes: [{containerPath: data, mode: RW, named: {name: rows, size: 8}}]}
+            END
+            cat >team/job.yaml <<'END'
+            id: shop.report
+            run: {cmd: echo done, cpus: 0.1, mem: 32Mi}
+            schedules: [{id: night, cron: 30 2 * * *}]
+            END
+            """;
+
+    @TempDir
+    Path folder;
+
+    private TypedCommands shell(Slipway user) {
+        Map<String, String> environment = new HashMap<>(user.environment());
+        environment.put("PATH", System.getProperty("user.home") + "/.cache/sops/bin:" + System.getenv("PATH"));
+        environment.put("SOPS_AGE_KEY_FILE", folder.resolve("work/key.txt").toString());
+        environment.put("GIT_COMMIT", "c0ffee");
+        return new TypedCommands(folder, environment);
+    }
+
+    private Slipway cluster(String home) {
+        return Slipway.withTeam(folder.resolve(home), "--resources", "cpus:4;mem:4096;disk:10000");
+    }
+
+    private static List<String> tasks(Slipway cluster) {
+        return cluster.json("/v2/tasks").findValuesAsText("id").stream()
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void aTeamLivesWithItsFolder() {
+        try (Slipway cluster = cluster("home")) {
+            TypedCommands shell = shell(cluster.developer("bob", "/shop"));
+            shell.run(TEAM + "slipway secret create shop/spare --generate");
+            assertThat(shell.run(APPLY)).contains("4 created").doesNotContain("first-value", "plain-one");
+            List<String> first = tasks(cluster);
+
+            shell.run("slipway app scale /shop/web 2 --wait || :; mv key.txt hidden.txt");
+            assertThat(shell.run("GIT_COMMIT=other " + APPLY + "&& mv hidden.txt key.txt"))
+                    .contains(NOTHING);
+            assertThat(tasks(cluster)).containsAll(first);
+
+            restartsForASecret(cluster, shell);
+            appliesOnlyWhatWasReviewed(shell);
+            changesNothingAfterAnError(cluster, shell);
+            goesOnAfterAKill(shell);
+            prunesOnlyItsOwn(shell);
+        }
+    }
+
+    private static void restartsForASecret(Slipway cluster, TypedCommands shell) {
+        String db = cluster.running("shop/db").get(0).path("id").asText();
+        shell.run("sops set team/values.yaml '[\"api\"]' '\"second-value\"'");
+        assertThat(shell.run(6, APPLY + "--dry-run --show-env --json"))
+                .contains("/shop/web")
+                .doesNotContain("-value");
+        shell.run(APPLY);
+        shell.await("slipway app log /shop/web", "has second-value");
+        assertThat(tasks(cluster)).contains(db);
+    }
+
+    private static void appliesOnlyWhatWasReviewed(TypedCommands shell) {
+        shell.run("sed -i 's/32Mi/48Mi/; s/plain-one/plain-two/' team/web.yaml");
+        assertThat(shell.run(6, APPLY + "--dry-run --save-plan plan"))
+                .contains("~ app /shop/web (web.yaml), restarts", "mem: 32 -> 48", "env.PASSWORD")
+                .doesNotContain("plain-");
+        shell.run("slipway job disable shop.report");
+        assertThat(shell.run("slipway folder show /shop"))
+                .containsPattern("shop.report .* c0ffee +changed by hand")
+                .containsPattern("/shop/web .* applied");
+        assertThat(shell.run(8, APPLY + "--plan plan"))
+                .contains("job shop.report would change, which was not reviewed");
+        shell.run("slipway job enable shop.report");
+        assertThat(shell.run(APPLY + "--plan plan")).contains("1 changed");
+        assertThat(shell.run(7, "sed -i 's/48Mi/48Gi/' team/web.yaml; " + APPLY + "--dry-run"))
+                .contains("does not fit");
+        shell.run("sed -i 's/48Gi/48Mi/' team/web.yaml");
+    }
+
+    private static void changesNothingAfterAnError(Slipway cluster, TypedCommands shell) {
+        List<String> before = tasks(cluster);
+        shell.run("mv team/job.yaml .; cp team/web.yaml good; echo 'priority: 900' >>team/web.yaml");
+        assertThat(shell.run(2, APPLY + "--prune")).contains("web.yaml:1", "slipway policy allow");
+        shell.run("sed 's/exec sleep 3600/exit 1/' good >team/web.yaml");
+        assertThat(shell.run(4, APPLY + "--prune --max-failures 1")).contains("rolled back");
+        shell.run("slipway job show shop.report; mv job.yaml team; mv good team/web.yaml");
+        assertThat(tasks(cluster)).containsAnyElementsOf(before);
+        assertThat(shell.run(APPLY)).contains(NOTHING);
+    }
+
+    private static void goesOnAfterAKill(TypedCommands shell) {
+        shell.run("""
+                printf 'id: /shop/late\\ncmd: exec sleep 3600\\ncpus: 0.1\\nmem: 32\\n' >team/late.yaml
+                slipway apply team >killed.log 2>&1 &
+                until grep -q 'started deployment' killed.log; do sleep 0.1; done
+                kill -9 $!
+                """);
+        assertThat(shell.run(APPLY)).contains(NOTHING);
+        assertThat(shell.run("rm team/late.yaml; " + APPLY + "--prune")).contains("- app /shop/late", "1 removed");
+    }
+
+    private static void prunesOnlyItsOwn(TypedCommands shell) {
+        String row = shell.run("slipway app log /shop/db").strip();
+        shell.run("mv team/db.yaml .; sed -i /spare/d team/folder.yaml");
+        assertThat(shell.run(APPLY + "--dry-run")).contains("app /shop/db has left the files: --prune removes it");
+        assertThat(shell.run(APPLY + "--prune; slipway secret list"))
+                .contains("1 removed", "no folder has created it")
+                .containsPattern("(?m)^shop/spare");
+        shell.run("mv db.yaml team; " + APPLY);
+        shell.await("slipway app log /shop/db", row);
+
+        shell.run("mv team/db.yaml .");
+        assertThat(shell.run(2, APPLY + "--prune --wipe"))
+                .contains("This deletes the data of", "last backup: none", "--yes");
+        shell.run(APPLY + "--prune --wipe --yes");
+        Await.until("no volume", () -> !shell.run("slipway volume list /shop").contains("/shop/rows"));
+
+        shell.run("mkdir empty; echo 'folder: {name: team, path: /shop}' >empty/folder.yaml");
+        assertThat(shell.run(2, "slipway apply empty --prune")).contains("has no objects");
+        assertThat(shell.run(2, "cp team/job.yaml empty; sed -i s/team/other/ empty/folder.yaml; slipway apply empty"))
+                .contains("belongs to the folder 'team'");
+        shell.run("slipway apply empty --take-over; rm team/job.yaml; " + APPLY
+                + "--prune; slipway job show shop.report");
+    }
+
+    @Test
+    void thePageWorksAndItsExportRebuildsTheCluster() throws IOException {
+        try (Slipway cluster = cluster("first")) {
+            TypedCommands shell = shell(cluster);
+            TypedCommands.of(Checkout.path("docs/ci/apply.md")).forEach(shell::run);
+            shell.run(TEAM + APPLY + """
+
+                    slipway quota set jenkins --cpus 2
+                    slipway policy deny /lab registry --except registry=registry.example.com
+                    slipway auth user add eve --role viewer --password-stdin <team/config/board.json
+                    slipway export all --age "$(age-keygen -y key.txt)"
+                    slipway apply all --dry-run --take-over
+                    ! grep -r first-value all
+                    """);
+        }
+        try (Slipway empty =
+                Slipway.up(folder.resolve("second"), "--auth", "--resources", "cpus:4;mem:4096;disk:10000")) {
+            TypedCommands admin = shell(empty);
+            admin.environment().put("SLIPWAY_TOKEN", empty.logIn("admin", AuthSystemTest.passwordIn(empty)));
+            admin.run("slipway apply all && slipway apply all --dry-run");
+            admin.await("slipway app log /shop/web", "has first-value");
+            admin.run("slipway export again --age \"$(age-keygen -y key.txt)\"; diff -r -x '*.enc.yaml' all again");
+        }
+    }
+
+    @Test
+    void previewsEndAndLeaveNothing() throws IOException {
+        try (Slipway cluster = cluster("home")) {
+            TypedCommands shell = shell(cluster.developer("bob", "/shop"));
+            TypedCommands.of(Checkout.path("docs/ci/previews.md")).forEach(shell::run);
+            shell.run("slipway apply store --var env=prod; sed -i 's/max: 10/max: 1/' store/folder.yaml");
+            assertThat(shell.run(2, "slipway apply store --var env=prod --preview"))
+                    .contains("cannot become one");
+            assertThat(shell.run(2, "slipway apply store --var env= --preview")).contains("is a variable empty?");
+            shell.run("slipway preview remove /shop/prod --yes; slipway apply store --var env=pr-8 --preview");
+            assertThat(shell.run(2, "slipway apply store --var env=pr-9 --preview"))
+                    .contains("its 'max'");
+            assertThat(shell.run(1, "slipway app update /shop/pr-8/web mem=2048"))
+                    .contains("may book 1024 MiB");
+
+            shell.run("""
+                    slipway job add shop.pr-8.by-hand --cmd 'sleep 3600' --cpus 0.1 --mem 32
+                    slipway job run shop.pr-8.by-hand
+                    slipway volume create /shop/pr-8/unused
+                    sed -i 's/3d/15s/' store/folder.yaml
+                    slipway apply store --var env=pr-8 --preview
+                    """);
+            cluster.kill();
+            cluster.start();
+            Await.value(
+                    "the end of the preview",
+                    Duration.ofMinutes(3),
+                    () -> cluster.json("/slipway/v1/folders?path=/shop/pr-8")
+                                    .path("folders")
+                                    .isEmpty()
+                            ? true
+                            : null);
+
+            String all =
+                    shell(cluster).run("slipway app list; slipway job list; slipway secret list; slipway volume list");
+            assertThat(all)
+                    .doesNotContain("pr-7", "pr-8")
+                    .contains("/shop/prod/web", "/shop/prod/files", "prod/session-key");
+        }
+    }
+}
