@@ -3,6 +3,7 @@ package io.slipway.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.certificates.CertificateRequest;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
@@ -12,6 +13,7 @@ import io.slipway.http.tls.CertificateNames;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.json.MesosJson;
+import io.slipway.node.agent.AgentNode;
 import io.slipway.node.process.NodeException;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
@@ -66,6 +68,31 @@ class AdmissionTest extends TlsCluster {
         assertThat(join(doors.get(1), token, first).status())
                 .as("whose answer got lost asks again with the same key")
                 .isEqualTo(200);
+    }
+
+    @Test
+    void aMachineHasTheAttributesOfItsTokenAndThoseThatItDetects() throws Exception {
+        HttpRequest create = HttpRequest.json("POST", "/system/v1/reusable-join-tokens", "{\"pool\":\"ci\"}");
+        String token = json(ask(doors.get(0), user, create)).path("token").asText();
+        ObjectNode detected = (ObjectNode) agents().get(0).path("attributes");
+
+        try (AgentNode machine = agent(
+                "a12",
+                tokenFile("a12", token),
+                ca.fingerprint(),
+                "hostname",
+                "localhost",
+                "attributes",
+                "pool:bank;secure:yes")) {
+            await(() -> agents().stream()
+                    .anyMatch(one -> one.path("hostname").asText().equals("localhost")));
+            assertThat(agents())
+                    .as(machine.url())
+                    .filteredOn(one -> one.path("hostname").asText().equals("localhost"))
+                    .singleElement()
+                    .extracting(one -> one.path("attributes"))
+                    .isEqualTo(detected.put("pool", "ci"));
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.master.http.AgentProof;
 import io.slipway.master.http.AgentSessions;
+import io.slipway.master.http.AgentTerms;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -81,6 +82,7 @@ class AgentOverHttpTest {
                 master,
                 master.agentGateway(),
                 new AgentProof.SharedToken(TOKEN),
+                AgentTerms.Source.NONE,
                 (registering, from) -> {},
                 Ids.secure(),
                 new Metrics(),

@@ -4,6 +4,7 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
+import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * All join tokens, the agents that were admitted with one, and the agents whose certificates were revoked. Used on the
@@ -31,7 +33,10 @@ final class AdmissionState implements Core<AdmissionRecord> {
             Instant latest,
             Collection<JoinToken> tokens,
             Map<String, String> admitted,
-            Collection<RevokedAgent> revoked) {}
+            Collection<RevokedAgent> revoked,
+
+            @Since(level = 3, feature = "a reusable join token")
+            Optional<List<Machine>> machines) {}
 
     private final TreeMap<String, JoinToken> tokens = new TreeMap<>();
 
@@ -44,7 +49,32 @@ final class AdmissionState implements Core<AdmissionRecord> {
     /** The revoked agents with the key that each was admitted with since; empty if it was not. For all threads. */
     private volatile Map<String, String> validKeys = Map.of();
 
+    /** The admitted agents that used a reusable token, by name. */
+    private final TreeMap<String, Machine> machines = new TreeMap<>();
+
     private Instant latest = Instant.EPOCH;
+
+    List<Machine> machines() {
+        return List.copyOf(machines.values());
+    }
+
+    int machineCount() {
+        return machines.size();
+    }
+
+    Optional<Machine> machine(String name) {
+        return Optional.ofNullable(machines.get(name));
+    }
+
+    /** Whether an agent has this name in any spelling, or had it and was no {@link Machine}. */
+    boolean isTaken(String name) {
+        return Stream.concat(
+                        admitted.keySet().stream(),
+                        revoked.values().stream()
+                                .filter(agent -> !agent.vacant())
+                                .map(RevokedAgent::name))
+                .anyMatch(name::equalsIgnoreCase);
+    }
 
     Collection<JoinToken> tokens() {
         return List.copyOf(tokens.values());
@@ -105,23 +135,38 @@ final class AdmissionState implements Core<AdmissionRecord> {
         if (record instanceof AdmissionRecord.Made made) {
             tokens.put(made.token().id(), made.token());
         } else if (record instanceof AdmissionRecord.Used used) {
-            admitted.put(used.name(), used.key());
-            if (revoked.containsKey(used.name())) {
-                publish();
-            }
-            JoinToken.Use use = new JoinToken.Use(used.name(), used.key(), used.at());
-            tokens.computeIfPresent(used.id(), (id, token) -> token.usedBy(use));
+            admit(used);
         } else if (record instanceof AdmissionRecord.Removed removed) {
             tokens.remove(removed.id());
         } else if (record instanceof AdmissionRecord.Revoked agent) {
             String key = admitted.remove(agent.name());
             RevokedAgent before = revoked.get(agent.name());
             String last = key != null ? key : before != null ? before.key() : "";
-            revoked.put(agent.name(), new RevokedAgent(agent.name(), last, agent.at()));
+            boolean vacant =
+                    machines.remove(agent.name()) != null || (key == null && before != null && before.vacant());
+            revoked.put(agent.name(), new RevokedAgent(agent.name(), last, agent.at(), vacant));
             publish();
         } else {
             throw new IllegalStateException("a record of an unknown type: " + record);
         }
+    }
+
+    private void admit(AdmissionRecord.Used used) {
+        admitted.put(used.name(), used.key());
+        Machine replaced = machines.remove(used.name());
+        if (replaced != null && !replaced.key().equals(used.key())) {
+            // Its certificate would otherwise stay valid, and without terms.
+            revoked.put(used.name(), new RevokedAgent(used.name(), replaced.key(), used.at(), false));
+        }
+        if (revoked.containsKey(used.name())) {
+            publish();
+        }
+        token(used.id()).ifPresent(token -> {
+            tokens.put(token.id(), token.usedBy(new JoinToken.Use(used.name(), used.key(), used.at())));
+            token.reuse()
+                    .ifPresent(reuse -> machines.put(
+                            used.name(), new Machine(used.name(), used.key(), token.id(), used.at(), reuse.terms())));
+        });
     }
 
     @Override
@@ -136,7 +181,8 @@ final class AdmissionState implements Core<AdmissionRecord> {
 
     @Override
     public byte[] snapshot() {
-        return CODEC.encode(new Snapshot(latest, tokens(), admitted, revoked()));
+        return CODEC.encode(new Snapshot(
+                latest, tokens(), admitted, revoked(), Optional.of(machines()).filter(all -> !all.isEmpty())));
     }
 
     @Override
@@ -144,12 +190,14 @@ final class AdmissionState implements Core<AdmissionRecord> {
         tokens.clear();
         admitted.clear();
         revoked.clear();
+        machines.clear();
         latest = Instant.EPOCH;
         if (snapshot.length > 0) {
             Snapshot stored = CODEC.decode(snapshot, Snapshot.class);
             latest = stored.latest();
             stored.tokens().forEach(token -> tokens.put(token.id(), token));
             admitted.putAll(stored.admitted());
+            stored.machines().orElse(List.of()).forEach(machine -> machines.put(machine.name(), machine));
             stored.revoked().forEach(agent -> revoked.put(agent.name(), agent));
         }
         publish();

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -52,6 +53,9 @@ public final class JoinApi implements HttpHandler {
 
     /** Agents whose certificates are revoked. */
     public static final String REVOKED = "/system/v1/revoked-agents";
+
+    private static final String REUSABLE = "/system/v1/reusable-join-tokens";
+    private static final String MACHINES = "/system/v1/machines";
 
     private static final Routes<JoinApi> ROUTES = Routes.of(
             Route.of("getAuthorities", "GET", JOIN, Need.OPEN, "Returns the certificates of the cluster's authorities.")
@@ -78,6 +82,16 @@ public final class JoinApi implements HttpHandler {
             Route.of("revokeJoinToken", "DELETE", TOKENS + "/{id}", Need.ADMINISTER, "Revokes a join token.")
                     .returns(200, "Message")
                     .by((api, request, path) -> api.revokeToken(path.get("id"))),
+            Route.of("createReusableJoinToken", "POST", REUSABLE, Need.ADMINISTER, "Creates a token for many agents.")
+                    .reads(ReusableTokenRequest.class)
+                    .returns(201, CreatedToken.class)
+                    .by((api, request, path) -> api.createReusable(body(request, ReusableTokenRequest.class))),
+            Route.of("listMachines", "GET", MACHINES, Need.OPERATE, "Lists the agents that used a reusable token.")
+                    .returns(200, MachineApi.Rows.class)
+                    .by((api, request, path) -> api.admission
+                            .machines()
+                            .thenCombine(api.cluster.take(), MachineApi.Rows::of)
+                            .thenApply(all -> json(200, all))),
             Route.of("listRevokedAgents", "GET", REVOKED, Need.OPERATE, "Lists the agents with revoked certificates.")
                     .returns(200, RevokedList.class)
                     .by((api, request, path) -> api.admission.revokedAgents().thenApply(JoinApi::revoked)),
@@ -88,7 +102,8 @@ public final class JoinApi implements HttpHandler {
                             api.revoke(body(request, AgentName.class).name().orElse(""))));
 
     /** What it serves. Authorities and renewals do not need the log, so followers answer these themselves. */
-    public static final Component COMPONENT = Component.of("admission", JOIN, RENEW, TOKENS, REVOKED)
+    public static final Component COMPONENT = Component.of(
+                    "admission", JOIN, RENEW, TOKENS, REVOKED, REUSABLE, MACHINES)
             .serves(ROUTES)
             .measured("/system/v1");
 
@@ -113,7 +128,8 @@ public final class JoinApi implements HttpHandler {
             Optional<String> name,
             @JsonProperty("used_by") Optional<String> usedBy,
             @JsonProperty("used_at") Optional<Instant> usedAt,
-            String state) {}
+            String state,
+            Optional<MachineApi.ReuseRow> reusable) {}
 
     private record CreatedToken(
             @JsonUnwrapped Token row,
@@ -135,6 +151,7 @@ public final class JoinApi implements HttpHandler {
 
     private final Router router = ROUTES.router(this);
     private final Admission admission;
+    private final Census.Source cluster;
     private final NodeTls tls;
     private final Path folder;
     private final Duration validity;
@@ -146,8 +163,9 @@ public final class JoinApi implements HttpHandler {
      * @param folder the folder with the key of the agents' authority
      * @param validity how long certificates of agents are valid
      */
-    public JoinApi(Admission admission, NodeTls tls, Path folder, Duration validity, Clock clock) {
-        this.admission = admission;
+    public JoinApi(Machines machines, NodeTls tls, Path folder, Duration validity, Clock clock) {
+        this.admission = machines.admission();
+        this.cluster = machines.cluster();
         this.tls = tls;
         this.folder = folder;
         this.validity = validity;
@@ -209,8 +227,13 @@ public final class JoinApi implements HttpHandler {
     private CompletionStage<HttpResponse> join(Application body) {
         CertificateRequest request = CertificateRequest.read(body.csr().orElse(""));
         Peer agent = agent(request);
+        String token = body.token().orElse("");
         return admission
-                .admit(body.token().orElse(""), agent.name(), request.keyFingerprint())
+                .isReusable(token)
+                .thenCompose(reusable -> reusable
+                        ? cluster.take().thenApply(Census::names)
+                        : CompletableFuture.completedFuture(Set.<String>of()))
+                .thenCompose(nodes -> admission.admit(token, agent.name(), request.keyFingerprint(), nodes))
                 .thenApply(verdict -> {
                     if (verdict instanceof Admission.Refused refused) {
                         LOG.warn("{} is not admitted: {}", agent, refused.why());
@@ -239,11 +262,11 @@ public final class JoinApi implements HttpHandler {
     private Peer agent(CertificateRequest request) {
         Optional<Peer> named =
                 request.identities().size() == 1 ? Peer.of(request.identities().get(0)) : Optional.empty();
-        String cluster = tls.self().cluster();
+        String id = tls.self().cluster();
         return named.filter(
-                        peer -> peer.role() == Peer.Role.AGENT && peer.cluster().equals(cluster))
+                        peer -> peer.role() == Peer.Role.AGENT && peer.cluster().equals(id))
                 .orElseThrow(() -> new IllegalArgumentException("the request is for " + request.identities()
-                        + "; expected one slipway://" + cluster + "/agent/<hostname>"));
+                        + "; expected one slipway://" + id + "/agent/<hostname>"));
     }
 
     /** Masters connect to an agent by its hostname, so the certificate is valid for that host only. */
@@ -269,15 +292,22 @@ public final class JoinApi implements HttpHandler {
         }
         Optional<String> name = body.name();
         name.ifPresent(only -> new Peer(tls.self().cluster(), Peer.Role.AGENT, only));
-        return admission.make(name, span).thenApply(made -> {
-            LOG.info(
-                    "{} was created, valid until {}", made.token(), made.token().expires());
-            return json(201, new CreatedToken(row(made.token()), made.text(), Pem.fingerprint(tls.root())));
-        });
+        return admission.make(name, span).thenApply(this::created);
+    }
+
+    private CompletionStage<HttpResponse> createReusable(ReusableTokenRequest body) {
+        return admission
+                .make(Optional.empty(), body.validity(), Optional.of(body.reuse(cluster)))
+                .thenApply(this::created);
+    }
+
+    private HttpResponse created(Admission.New made) {
+        LOG.info("{} was created, valid until {}", made.token(), made.token().expires());
+        return json(201, new CreatedToken(row(made.token()), made.text(), Pem.fingerprint(tls.root())));
     }
 
     private Token row(JoinToken token) {
-        boolean expired = !clock.now().isBefore(token.expires());
+
         return new Token(
                 token.id(),
                 Peer.Role.AGENT.word(),
@@ -286,7 +316,8 @@ public final class JoinApi implements HttpHandler {
                 token.name(),
                 token.use().map(use -> use.name()),
                 token.use().map(use -> use.at()),
-                token.use().isPresent() ? "used" : expired ? "expired" : "valid");
+                token.state(clock.now()),
+                token.reuse().map(MachineApi.ReuseRow::of));
     }
 
     private static HttpResponse json(int status, Object body) {

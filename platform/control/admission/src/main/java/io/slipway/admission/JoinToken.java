@@ -1,5 +1,6 @@
 package io.slipway.admission;
 
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,10 +12,30 @@ import java.util.Optional;
  * @param name the only agent for which it is valid; empty if it is valid for any agent that was never admitted
  * @param made when it was created
  * @param expires from when on it is not valid
- * @param use the agent that was admitted with it; empty if none was yet
+ * @param use the agent that was admitted with it; empty if none was yet. The latest one if it is reusable
+ * @param reuse empty if it is for one agent
  */
 public record JoinToken(
-        String id, String digest, Optional<String> name, Instant made, Instant expires, Optional<Use> use) {
+        String id,
+        String digest,
+        Optional<String> name,
+        Instant made,
+        Instant expires,
+        Optional<Use> use,
+        @Since(level = 3, feature = "a reusable join token") Optional<Reuse> reuse) {
+    /** The expiry of a token that has none, as in RFC 5280 section 4.1.2.5. */
+    static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
+
+    static final String VALID = "valid";
+
+    /**
+     * How several agents can use it.
+     *
+     * @param limit how many; empty for any number
+     * @param used how many were admitted
+     */
+    public record Reuse(Optional<Integer> limit, long used, Terms terms) {}
+
     /**
      * The agent that was admitted.
      *
@@ -25,7 +46,25 @@ public record JoinToken(
     public record Use(String name, String key, Instant at) {}
 
     JoinToken usedBy(Use by) {
-        return new JoinToken(id, digest, name, made, expires, Optional.of(by));
+        return new JoinToken(
+                id,
+                digest,
+                name,
+                made,
+                expires,
+                Optional.of(by),
+                reuse.map(before -> new Reuse(before.limit(), before.used() + 1, before.terms())));
+    }
+
+    /** Whether it has admitted as many agents as it may. */
+    boolean isSpent() {
+        return reuse.map(many ->
+                        many.limit().filter(limit -> many.used() >= limit).isPresent())
+                .orElse(use.isPresent());
+    }
+
+    String state(Instant now) {
+        return isSpent() ? "used" : now.isBefore(expires) ? VALID : "expired";
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.slipway.admission;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 
 /**
@@ -8,5 +10,12 @@ import java.time.Instant;
  * @param name its hostname
  * @param key the fingerprint of the key with which it was admitted; empty if its certificate was issued without a token
  * @param at when they were revoked
+ * @param vacant whether it was a {@link Machine}, whose address the next one may get
  */
-public record RevokedAgent(String name, String key, Instant at) {}
+public record RevokedAgent(
+        String name,
+        String key,
+        Instant at,
+
+        @Since(level = 3, feature = "a reusable join token") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean vacant) {}

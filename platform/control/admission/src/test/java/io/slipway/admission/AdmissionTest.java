@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class AdmissionTest {
     }
 
     private String admit(String token, String name, String key) {
-        Admission.Verdict verdict = done(admission.admit(token, name, key));
+        Admission.Verdict verdict = done(admission.admit(token, name, key, Set.of()));
         return verdict instanceof Admission.Refused refused ? refused.why() : "admitted";
     }
 
@@ -80,8 +81,8 @@ class AdmissionTest {
     void admitsOnlyOneOfTwoSimultaneousAgents() {
         String token = token(Optional.empty());
 
-        CompletableFuture<Admission.Verdict> one = admission.admit(token, "a1", "key-1");
-        CompletableFuture<Admission.Verdict> other = admission.admit(token, "a2", "key-2");
+        CompletableFuture<Admission.Verdict> one = admission.admit(token, "a1", "key-1", Set.of());
+        CompletableFuture<Admission.Verdict> other = admission.admit(token, "a2", "key-2", Set.of());
         time.advance(Duration.ofSeconds(1));
 
         assertThat(List.of(one.join(), other.join()))
@@ -211,7 +212,7 @@ class AdmissionTest {
         MemoryLog other = new MemoryLog(new MemoryDisk(), time.newLoop("log"), () -> Duration.ofMillis(10));
         Admission follower = Admission.start(context(), other);
 
-        CompletableFuture<Admission.Verdict> verdict = follower.admit("a.b", "a1", "key");
+        CompletableFuture<Admission.Verdict> verdict = follower.admit("a.b", "a1", "key", Set.of());
         time.advance(Duration.ofSeconds(1));
 
         assertThatThrownBy(verdict::join).hasCauseInstanceOf(NotLeadingException.class);

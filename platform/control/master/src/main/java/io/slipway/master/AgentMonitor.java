@@ -171,6 +171,16 @@ final class AgentMonitor {
         remove(id, why, TaskState.TASK_GONE, Reason.REASON_AGENT_REMOVED, moment);
     }
 
+    /** Removes an agent that stayed away. A drained one may still have a session that nobody has closed. */
+    void forget(AgentId id, Moment moment) {
+        String why = "Agent " + id + " joined with a reusable token and stayed away";
+        Agent agent = state.agents.find(id);
+        if (agent != null && agent.isConnected()) {
+            state.out.add(new Effect.Close(agent.connection(), why));
+        }
+        remove(id, why, moment);
+    }
+
     /** Marks an agent as gone. Returns false if it is unknown. */
     boolean removeByOperator(AgentId id, Moment moment) {
         Agent agent = state.agents.find(id);

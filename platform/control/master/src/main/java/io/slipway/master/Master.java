@@ -15,6 +15,7 @@ import io.slipway.master.view.Change;
 import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
+import io.slipway.master.view.Roster;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Demand;
@@ -214,6 +215,22 @@ public final class Master implements MasterAccess, AutoCloseable {
     @Override
     public CompletableFuture<Optional<AgentInfo>> agent(AgentId id) {
         return query((present, moment) -> present.agent(id));
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> hostname(AgentId id) {
+        return query((present, moment) ->
+                present.standing(id, moment).map(agent -> agent.info().hostname()));
+    }
+
+    /** Returns all agents that are not gone. */
+    public CompletableFuture<Roster> roster() {
+        return query(MasterCore::roster);
+    }
+
+    /** Marks an agent as gone if it is away and has no volumes. Returns whether it did. */
+    public CompletableFuture<Boolean> forget(AgentId id) {
+        return change((present, moment) -> present.forget(id, moment));
     }
 
     /** Returns all agents, with what is free on them. */

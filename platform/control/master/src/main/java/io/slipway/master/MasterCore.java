@@ -11,6 +11,7 @@ import io.slipway.master.tasks.Task;
 import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
+import io.slipway.master.view.Roster;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
@@ -125,6 +126,24 @@ final class MasterCore {
     /** Marks an agent as gone, for an operator. Returns false if it is unknown. */
     boolean markGone(AgentId id, Moment moment) {
         return agentMonitor.removeByOperator(id, moment);
+    }
+
+    /** Marks an agent as gone if it is away and has no volumes. Returns whether it did. */
+    boolean forget(AgentId id, Moment moment) {
+        boolean dispensable =
+                standing(id, moment).filter(Roster.Entry::isDispensable).isPresent();
+        if (dispensable) {
+            agentMonitor.forget(id, moment);
+        }
+        return dispensable;
+    }
+
+    Roster roster(Moment moment) {
+        return new Roster(views.roster(moment), agentMonitor.heldBack() != null);
+    }
+
+    Optional<Roster.Entry> standing(AgentId id, Moment moment) {
+        return views.standing(id, moment);
     }
 
     /** Deactivates or drains an agent, for an operator. Returns false if it is unknown. */

@@ -2,12 +2,15 @@ package io.slipway.master;
 
 import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
+import io.slipway.master.journal.Deactivation;
+import io.slipway.master.journal.Registry;
 import io.slipway.master.offers.OpenOffer;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.ResourceSum;
+import io.slipway.master.view.Roster;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
@@ -16,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes snapshots of the master's state. */
@@ -73,6 +78,30 @@ final class Views {
                 state.maintenance,
                 maintenance.answers(),
                 state.registry.deactivations());
+    }
+
+    List<Roster.Entry> roster(Moment moment) {
+        return Stream.concat(
+                        state.registry.admitted().keySet().stream(), state.registry.unreachable().keySet().stream())
+                .flatMap(id -> standing(id, moment).stream())
+                .toList();
+    }
+
+    /** Empty if the agent is unknown or gone. */
+    Optional<Roster.Entry> standing(AgentId id, Moment moment) {
+        Registry.Unreachable away = state.registry.unreachable().get(id);
+        Agent agent = state.agents.find(id);
+        Deactivation deactivation = state.deactivations.get(id);
+        long suspect = state.config.silenceMax().toNanos() / 2;
+        return Optional.ofNullable(away == null ? state.registry.admitted().get(id) : away.info())
+                .map(info -> new Roster.Entry(
+                        id,
+                        info,
+                        agent != null && agent.isConnected() && moment.nanos() - agent.lastMessageNanos() < suspect,
+                        away != null,
+                        deactivation != null && deactivation.drained() && (agent != null || away != null),
+                        state.converted(id).entries().stream()
+                                .anyMatch(one -> one.traits().volume() != null)));
     }
 
     Fleet fleet(Moment moment) {

@@ -122,6 +122,33 @@ class ReservationsTest {
     }
 
     @Test
+    void anAgentIsOnlyForgottenWhileItIsAwayWithoutVolumes() {
+        Resources volume = volume("v", reserved("disk:10"));
+        accept(
+                new Conversion(Conversion.Type.RESERVE, reserved("disk:10")),
+                new Conversion(Conversion.Type.CREATE, volume));
+        agent.disconnect();
+        bench.pass(Duration.ofMinutes(2));
+        bench.restart();
+        assertThat(forgets()).isFalse();
+
+        agent.register();
+        byOperator(new Conversion(Conversion.Type.DESTROY, volume));
+        assertThat(forgets()).isFalse();
+
+        agent.disconnect();
+        bench.pass(Duration.ofMinutes(2));
+        assertThat(forgets()).isTrue();
+        assertThat(forgets()).as("it is gone").isFalse();
+    }
+
+    private boolean forgets() {
+        CompletableFuture<Boolean> forgotten = bench.master.forget(agent.id());
+        bench.time.settle();
+        return forgotten.join();
+    }
+
+    @Test
     void invalidOperationsSayWhyAndChangeNothing() {
         assertThat(problem(Conversion.Type.RESERVE, reserved("cpus:5"))).contains("it needs [cpus:5]");
         assertThat(problem(Conversion.Type.RESERVE, reserved("cpus:1").withRole("web")))

@@ -7,6 +7,7 @@ import io.slipway.access.passwords.Passwords;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.JoinApi;
+import io.slipway.admission.Machines;
 import io.slipway.alerts.http.AlertsApi;
 import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
@@ -82,6 +83,7 @@ import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
 import io.slipway.routing.TrafficReporter;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
@@ -94,6 +96,7 @@ import io.slipway.vips.VipsApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
 public final class Components {
@@ -192,6 +195,7 @@ public final class Components {
                         master,
                         master.agentGateway(),
                         proof,
+                        MasterCensus.terms(context.shared().admission()),
                         new AddressCheck(
                                 master, context.agents()::find, base.shared().loop())::registering,
                         base.process().ids(),
@@ -250,7 +254,12 @@ public final class Components {
         Master master = context.shared().master();
         return new FormatApi(
                 context.base().raft(),
-                () -> master.view().thenApply(view -> AgentVersions.problems(view, Distribution.VERSION)));
+                () -> master.view()
+                        .thenApply(view -> AgentVersions.problems(view, Distribution.VERSION))
+                        .thenCombine(
+                                context.shared().machines().behind(Distribution.VERSION),
+                                (agents, machines) -> Stream.concat(agents.stream(), machines.stream())
+                                        .toList()));
     }
 
     private static Started packages(Wiring.Context context) {
@@ -346,11 +355,15 @@ public final class Components {
     }
 
     private static Started join(Wiring.Context context) {
+        Machines machines = context.shared().machines();
         return context.base()
                 .config()
                 .tls()
-                .map(tls -> Started.serving(tls.joinApi().apply(context.shared().admission()))
-                        .withHealth(tls.health()))
+                .map(tls -> Started.serving(tls.joinApi().apply(machines)).withHealth(() -> {
+                    UnitHealth own = tls.health().get();
+                    return own.withProblems(Stream.concat(own.problems().stream(), machines.problems().stream())
+                            .toList());
+                }))
                 .orElse(Started.serving(PrefixRouter.NOT_FOUND));
     }
 

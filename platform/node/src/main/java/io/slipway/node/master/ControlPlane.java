@@ -2,7 +2,7 @@ package io.slipway.node.master;
 
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
-import io.slipway.admission.Admission;
+import io.slipway.admission.Machines;
 import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.events.EventFile;
@@ -112,7 +112,7 @@ public final class ControlPlane {
      * @param health of its certificates
      */
     public record Tls(
-            LogTls log, SSLContext masters, Function<Admission, HttpHandler> joinApi, Supplier<UnitHealth> health) {}
+            LogTls log, SSLContext masters, Function<Machines, HttpHandler> joinApi, Supplier<UnitHealth> health) {}
 
     private ControlPlane(ProcessContext process, Config config, Home home, Consumer<String> onFailure) {
         Optional<PendingRestore> restored = PendingRestore.of(home);

@@ -130,8 +130,8 @@ public final class MasterNode implements Node {
         return new ControlPlane.Tls(
                 new LogTls(certificates.keys(), certificates.trust(MASTERS)),
                 certificates.context(MASTERS),
-                admission -> new JoinApi(
-                        admission,
+                machines -> new JoinApi(
+                        machines,
                         certificates,
                         settings.tls().orElseThrow().folder(),
                         settings.agentCertificates(),

@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
@@ -54,6 +55,7 @@ public final class AgentSessions implements HttpHandler {
     private final MasterAccess access;
     private final AgentGateway gateway;
     private final AgentProof proof;
+    private final AgentTerms.Source terms;
     private final BiConsumer<AgentInfo, String> registering;
     private final Ids ids;
     private final Metrics metrics;
@@ -65,12 +67,14 @@ public final class AgentSessions implements HttpHandler {
      *
      * @param gateway receives the sessions
      * @param proof checks the credentials
+     * @param terms of the agents that may not describe themselves
      * @param registering gets each agent and the IP address that it connects from, before the gateway does
      */
     public AgentSessions(
             MasterAccess access,
             AgentGateway gateway,
             AgentProof proof,
+            AgentTerms.Source terms,
             BiConsumer<AgentInfo, String> registering,
             Ids ids,
             Metrics metrics,
@@ -78,6 +82,7 @@ public final class AgentSessions implements HttpHandler {
         this.access = access;
         this.gateway = gateway;
         this.proof = proof;
+        this.terms = terms;
         this.registering = registering;
         this.ids = ids;
         this.metrics = metrics;
@@ -130,14 +135,37 @@ public final class AgentSessions implements HttpHandler {
                 return CompletableFuture.completedStage(refused(request, refusal.get()));
             }
             String caller = proof.caller(request);
-            access.agentUrls().learn(register.info(), request);
-            return Answers.answer(access.presence(new FrameworkId("none")), leading -> {
-                registering.accept(register.info(), request.remoteAddress());
-                return open(register, caller);
-            });
+            return Answers.answer(
+                    access.presence(new FrameworkId("none")).thenCompose(leading -> bound(register)), bound -> {
+                        access.agentUrls().learn(bound.info(), request);
+                        registering.accept(bound.info(), request.remoteAddress());
+                        return open(bound, caller);
+                    });
         } catch (JsonException e) {
             throw new Refusal(400, "Failed to read the agent's message: " + e.getMessage());
         }
+    }
+
+    /** An agent with terms gets them. Unlike others it cannot bring an id from another address. */
+    private CompletableFuture<FromAgent.Register> bound(FromAgent.Register register) {
+        AgentInfo info = register.info();
+        AgentId id = info.id();
+        return terms.of(info.hostname()).thenCompose(found -> {
+            if (found.isEmpty()) {
+                return CompletableFuture.completedFuture(register);
+            }
+            CompletableFuture<Optional<String>> owner =
+                    id == null ? CompletableFuture.completedFuture(Optional.empty()) : access.hostname(id);
+            return owner.thenApply(host -> {
+                if (host.filter(other -> !other.equals(info.hostname())).isPresent()) {
+                    throw new Refusal(
+                            403,
+                            "agent id " + id + " belongs to '" + host.get() + "', not to '" + info.hostname()
+                                    + "'; start this machine without the home folder of another agent");
+                }
+                return new FromAgent.Register(found.get().imposeOn(info), register.tasks(), register.frameworks());
+            });
+        });
     }
 
     private HttpResponse open(FromAgent.Register register, String caller) {
@@ -151,7 +179,7 @@ public final class AgentSessions implements HttpHandler {
         });
     }
 
-    /** The messages whose types this version knows. */
+    /** The messages whose types this version knows. A further REGISTER would evade the checks of the first. */
     private static List<FromAgent> messages(JsonNode body) {
         List<FromAgent> messages = new ArrayList<>();
         for (JsonNode message : body.path("messages")) {
@@ -161,6 +189,7 @@ public final class AgentSessions implements HttpHandler {
                 LOG.info("ignoring a message of an agent with a later version: {}", e.getMessage());
             }
         }
+        messages.removeIf(FromAgent.Register.class::isInstance);
         return messages;
     }
 

@@ -45,6 +45,9 @@ public interface MasterAccess {
                 .findFirst());
     }
 
+    /** Returns the hostname of an agent, also of one that is away; empty if it is unknown or gone. */
+    CompletableFuture<Optional<String>> hostname(AgentId id);
+
     /** Returns whether a framework is known and subscribed. */
     CompletableFuture<Presence> presence(FrameworkId id);
 

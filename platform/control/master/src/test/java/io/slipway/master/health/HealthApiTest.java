@@ -241,6 +241,11 @@ class HealthApiTest {
     /** A master that knows only the agents of the test. */
     private final class Master implements MasterAccess {
         @Override
+        public CompletableFuture<Optional<String>> hostname(AgentId id) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CompletableFuture<ConversionResult> convert(AgentId agent, Conversion conversion) {
             throw new UnsupportedOperationException();
         }

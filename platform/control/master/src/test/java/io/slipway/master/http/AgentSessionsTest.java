@@ -11,14 +11,22 @@ import io.slipway.http.LoopbackTransport;
 import io.slipway.http.RecordIoDecoder;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
+import io.slipway.resources.Attributes;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -44,6 +52,8 @@ class AgentSessionsTest {
             master,
             master.agentGateway(),
             new AgentProof.SharedToken(TOKEN),
+            host -> CompletableFuture.completedFuture(Optional.of(new AgentTerms(Attributes.parse("pool:ci"), false))
+                    .filter(terms -> host.equals("spot"))),
             (registering, from) -> {},
             Ids.secure(),
             new Metrics(),
@@ -65,7 +75,11 @@ class AgentSessionsTest {
         volatile String id = "";
 
         Far() {
-            handle = transport.stream(request(TOKEN.addTo(json()), REGISTER), this);
+            this(REGISTER);
+        }
+
+        Far(String register) {
+            handle = transport.stream(request(TOKEN.addTo(json()), register), this);
         }
 
         String next() throws InterruptedException {
@@ -97,6 +111,48 @@ class AgentSessionsTest {
         public void onEnd(String failure) {
             end.complete(failure);
         }
+    }
+
+    private static String register(AgentId id, String host, String attributes) {
+        AgentInfo info =
+                new AgentInfo(id, host, 5051, Resources.parse("cpus(bank):4"), Attributes.parse(attributes), "0.3.0");
+        return MesosJson.fromAgent(new FromAgent.Register(info, List.of(), List.of()))
+                .toString();
+    }
+
+    private AgentInfo onlyAgent() {
+        assertThat(master.roster().join().agents()).hasSize(1);
+        return master.roster().join().agents().get(0).info();
+    }
+
+    @Test
+    void anAgentWithTermsOnlyDescribesWhatItHasDetected() throws InterruptedException {
+        log.start();
+        Far spot = new Far(register(null, "spot", "pool:bank;secure:yes;jdk:{17}"));
+        assertThat(spot.next()).contains("REGISTERED");
+        AgentInfo registered = onlyAgent();
+
+        assertThat(registered.attributes()).isEqualTo(Attributes.parse("pool:ci;jdk:{17}"));
+        assertThat(registered.resources()).isEqualTo(Resources.parse("cpus:4"));
+        assertThat(spot.send(1, register(registered.id(), "other", "pool:bank")))
+                .isEqualTo(202);
+        assertThat(onlyAgent()).isEqualTo(registered);
+    }
+
+    @Test
+    void anAgentWithTermsCannotHaveTheIdOfAnother() throws InterruptedException {
+        log.start();
+        Far far = new Far();
+        assertThat(far.next()).contains("REGISTERED");
+        AgentInfo owner = onlyAgent();
+        far.handle.close();
+
+        HttpResponse.Full answer = send(TOKEN.addTo(json()), register(owner.id(), "spot", ""));
+
+        assertThat(answer.status()).isEqualTo(403);
+        assertThat(answer.text()).contains("belongs to 'far'");
+        assertThat(onlyAgent()).isEqualTo(owner);
+        assertThat(master.forget(owner.id()).join()).as("it is not unreachable").isFalse();
     }
 
     private static Headers json() {
