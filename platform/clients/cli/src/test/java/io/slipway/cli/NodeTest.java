@@ -102,6 +102,32 @@ class NodeTest {
     }
 
     @Test
+    void createsAndListsReusableTokens() {
+        String route = "POST /system/v1/reusable-join-tokens";
+        String token = "{'id':'ab12','state':'valid','expires':'9999-12-31T23:59:59Z','reusable':{'uses':5,'used':2,"
+                + "'terms':{'attributes':{'pool':'ci'}}}}";
+        door.on(route, 201, token.replace('\'', '"'));
+        door.on("GET /system/v1/join-tokens", 200, ("{'tokens':[" + token + "]}").replace('\'', '"'));
+
+        assertThat(CommandRun.of(
+                                door,
+                                "node token create --uses 5 --expires never --pool ci --attribute zone:a".split(" "))
+                        .out())
+                .contains("valid for up to 5 machines until it is revoked");
+        assertThat(door.bodies(route))
+                .singleElement()
+                .asString()
+                .contains("\"uses\":5", "\"expires\":\"never\"", "\"pool\":\"ci\"", "\"attributes\":{\"zone\":\"a\"}");
+        assertThat(CommandRun.of(door, "node", "token", "list").out())
+                .containsPattern("machines pool:ci +never +2 of 5");
+        assertThat(List.of("--pool ci", "--uses 0", "--uses 2 --name a1", "--uses 2 --attribute zone"))
+                .allSatisfy(wrong -> assertThat(CommandRun.of(door, ("node token create " + wrong).split(" "))
+                                .exitCode())
+                        .isEqualTo(2));
+        assertThat(door.bodies(route)).hasSize(1);
+    }
+
+    @Test
     void waitsUntilTheNodeIsDrained() {
         nodes(",\"deactivated\":true,\"drain_info\":{\"state\":\"DRAINED\"}");
         CommandRun run = CommandRun.of(door, "node", "drain", "one", "--wait", "1m");

@@ -30,6 +30,25 @@ public final class JoinTokens {
         return new JoinToken(api.send("POST", PATH, name.isPresent() ? body.with("name", name.get()) : body));
     }
 
+    /** Creates a token for several agents. It needs format level 3. */
+    public JoinToken create(ReusableToken token) {
+        return new JoinToken(api.send("POST", "/system/v1/reusable-join-tokens", token.json()));
+    }
+
+    /** The agents that joined with reusable tokens; none in a cluster without TLS, or before 0.3.0. */
+    public List<Machine> machines() {
+        try {
+            return api.get("/system/v1/machines").get("machines").items().stream()
+                    .map(Machine::new)
+                    .toList();
+        } catch (ClientException e) {
+            if (e.status() == 404) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
     /**
      * Revokes a token.
      *

@@ -26,7 +26,7 @@ class ClientFieldsTest {
         "Backups, backups volume-backups",
         "Capacity, capacity",
         "History, history",
-        "JoinToken JoinTokens, join-tokens revoked-agents",
+        "JoinToken JoinTokens Machine, join-tokens machines revoked-agents",
         "LogFormat, format",
         "Logs, logs",
         "Master Masters, masters format",
