@@ -207,6 +207,7 @@ abstract class HostsCommand extends PhaseCommand {
             session.completeDeployment();
             session.network().apply();
             session.updateBackups();
+            session.joined().behind(session.releases().currentName()).forEach(session::note);
         } else {
             session.releases().mastersUpgraded();
             session.network().apply();
@@ -239,8 +240,9 @@ abstract class HostsCommand extends PhaseCommand {
                 .forEach((spec, why) -> findings.add(
                         new Finding(spec.address(), "host", Severity.ERROR, why, "reached", "see preflight")));
         findings.addAll(session.network().postflight());
-        show("postflight", findings, inventory);
-        long errors = Findings.count(findings, Severity.ERROR);
+        List<Finding> all = session.joined().with(findings);
+        show("postflight", all, inventory);
+        long errors = Findings.count(all, Severity.ERROR);
         if (errors > 0) {
             throw new CommandException("postflight found " + Format.count(errors, "error"));
         }

@@ -21,6 +21,8 @@ import picocli.CommandLine.Option;
             StatusCommand.class,
             AddNodeCommand.class,
             RemoveNodeCommand.class,
+            CloudInitCommand.class,
+            JoinCommand.class,
             ReplaceMasterCommand.class,
             PatchCommand.class,
             RestoreCommand.class,

@@ -115,6 +115,11 @@ final class PatchCommand extends HostsCommand {
             Patch patch = new Patch(session.running(), order, restart, Ids.secure());
             List<Patch.HostResult> results = dryRun ? patch.preview(hosts) : patch.run(hosts);
             print(results);
+            if (names.isEmpty()) {
+                session.joined()
+                        .sentence("not patched: replace such machines by those of a newer image.")
+                        .ifPresent(session::note);
+            }
             patch.outOfUse()
                     .forEach(host -> session.note(host + " was left drained. It gets tasks again"
                             + " when it is patched, or by 'slipway node activate'."));

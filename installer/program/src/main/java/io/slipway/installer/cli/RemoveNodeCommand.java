@@ -2,10 +2,15 @@ package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.inventory.Role;
+import io.slipway.installer.machines.JoinedMachines;
 import io.slipway.installer.rollout.NodeRemoval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,7 +30,10 @@ import picocli.CommandLine.Parameters;
             "  slipway install remove-node 10.0.0.13 --gone       the machine is permanently lost"
         })
 final class RemoveNodeCommand extends HostsCommand {
-    @Parameters(arity = "1..*", paramLabel = "HOST", description = "Hosts, named as in cluster.yaml.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "HOST",
+            description = "Hosts, named as in cluster.yaml, or addresses of joined machines.")
     private List<String> names = List.of();
 
     @Option(
@@ -55,7 +63,12 @@ final class RemoveNodeCommand extends HostsCommand {
     @Override
     void run() {
         try (Session session = session()) {
-            List<HostSpec> hosts = session.named(names);
+            Set<String> joined = joined(session);
+            List<HostSpec> hosts = names.stream()
+                    .map(name -> joined.contains(name)
+                            ? HostSpec.of(name, Role.AGENT)
+                            : session.named(List.of(name)).get(0))
+                    .toList();
             for (HostSpec host : hosts) {
                 if (host.isMaster()) {
                     throw CommandException.usage(
@@ -65,15 +78,17 @@ final class RemoveNodeCommand extends HostsCommand {
                     session.checkMasters(); // only cluster.yaml says that it is no longer one
                 }
             }
-            NodeRemoval removal = new NodeRemoval(new NodeRemoval.Setting(
-                    session.fleet(),
-                    session.inventory(),
-                    session.state(),
-                    session.cluster(),
-                    context().clock(),
-                    Duration.ofMinutes(drainMinutes),
-                    deleteVolumes,
-                    terminal()::note));
+            NodeRemoval removal = new NodeRemoval(
+                    new NodeRemoval.Setting(
+                            session.fleet(),
+                            session.inventory(),
+                            session.state(),
+                            session.cluster(),
+                            context().clock(),
+                            Duration.ofMinutes(drainMinutes),
+                            deleteVolumes,
+                            terminal()::note),
+                    joined);
             List<String> losses = removal.check(hosts, gone);
             if (dryRun) {
                 losses.forEach(terminal()::line);
@@ -91,13 +106,30 @@ final class RemoveNodeCommand extends HostsCommand {
             } else {
                 hosts.forEach(removal::remove);
             }
-            terminal().line("Removed " + String.join(", ", names) + ". Now remove them from cluster.yaml.");
+            terminal().line("Removed " + String.join(", ", names) + "." + next(joined));
             if (!losses.isEmpty() && !deleteVolumes) {
                 terminal()
                         .note("The users of lost volumes wait for 'slipway backup"
                                 + " restore --lost', or 'slipway volume remove'.");
             }
         }
+    }
+
+    /** Those of the names that are not in cluster.yaml, but joined with a reusable token. */
+    private Set<String> joined(Session session) {
+        List<String> others = names.stream()
+                .filter(name -> session.inventory().hosts().stream()
+                        .noneMatch(host -> host.address().equals(name)))
+                .toList();
+        JoinedMachines machines = others.isEmpty() ? JoinedMachines.NONE : session.joined();
+        return others.stream().filter(machines::has).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private String next(Set<String> joined) {
+        return (joined.containsAll(names) ? "" : " Now remove them from cluster.yaml.")
+                + (joined.isEmpty() || gone
+                        ? ""
+                        : " The files stay on " + String.join(", ", joined) + ": delete the machine.");
     }
 
     /** An agent that the masters do not know does not stop the removal of the others. */

@@ -110,6 +110,9 @@ final class ReplaceMasterCommand extends HostsCommand {
         if (nonMembers.isEmpty()) {
             deploy(session, release);
         }
+        if (!replacement.isSelfReplacement()) {
+            session.joined().afterNewMasters().forEach(session::note);
+        }
         terminal()
                 .line("Master " + fresh
                         + (replacement.isSelfReplacement() ? " has joined again." : " has replaced " + old + "."));

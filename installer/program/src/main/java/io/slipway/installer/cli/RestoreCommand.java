@@ -8,6 +8,7 @@ import io.slipway.installer.inventory.InventoryReader;
 import io.slipway.installer.inventory.MasterSubstitution;
 import io.slipway.installer.inventory.RecoveredYaml;
 import io.slipway.installer.inventory.Role;
+import io.slipway.installer.machines.JoinedMachines;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.LostAgents;
 import io.slipway.installer.rollout.MasterRestore;
@@ -125,6 +126,7 @@ final class RestoreCommand extends RecoveryCommand {
                 return;
             }
             session.beginChanges();
+            boolean moved = !Session.masters(session.state()).containsAll(hosts);
             session.state().write(BACKUP, chosen.name());
             print(chosen, hosts, restore.run(() -> {
                 edited.ifPresent(text -> WholeFile.writeText(path(), text));
@@ -137,7 +139,17 @@ final class RestoreCommand extends RecoveryCommand {
                 restore.end(); // a lost agent must not keep the commands for its removal from working
                 LostAgents.adviceOnVolumes(session.running()).ifPresent(json() ? terminal()::note : terminal()::line);
             }
+            if (moved) {
+                warnOfNewAddresses(session);
+            }
         }
+    }
+
+    private static void warnOfNewAddresses(Session session) {
+        JoinedMachines joined = session.joined();
+        joined.sentence("not told the masters' new addresses: replace such machines, or add them to cluster.yaml.")
+                .ifPresent(session::note);
+        joined.afterNewMasters().forEach(session::note);
     }
 
     /** The text of {@code cluster.yaml} with the hosts of the options; empty if none is given. */

@@ -14,6 +14,7 @@ import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
+import io.slipway.installer.machines.JoinedMachines;
 import io.slipway.installer.network.MastersNetwork;
 import io.slipway.installer.network.NetworkSetup;
 import io.slipway.installer.plan.Node;
@@ -117,11 +118,32 @@ final class Session implements AutoCloseable {
                 .map(name -> inventory.hosts().stream()
                         .filter(host -> host.address().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> CommandException.usage("cluster.yaml has no host " + name + "; it has "
+                        .orElseThrow(() -> unknown(name)))
+                .toList();
+    }
+
+    private CommandException unknown(String name) {
+        return CommandException.usage("cluster.yaml has no host " + name + "; "
+                + (joined().has(name)
+                        ? "that machine joined with a reusable token. Replace it, or add it to cluster.yaml and run"
+                                + " 'slipway install add-node'"
+                        : "it has "
                                 + inventory.hosts().stream()
                                         .map(HostSpec::address)
-                                        .collect(Collectors.joining(", ")))))
-                .toList();
+                                        .collect(Collectors.joining(", "))));
+    }
+
+    /** The machines that joined with reusable tokens; none, with a note, if the masters do not tell. */
+    JoinedMachines joined() {
+        if (masters(state).isEmpty() || !SecurityMode.secured(state, Optional.empty(), true)) {
+            return JoinedMachines.NONE;
+        }
+        try {
+            return JoinedMachines.of(cluster.answering(inventory.masters()));
+        } catch (HostException | ClientException | CredentialsException | RolloutException e) {
+            note("note: whether machines have joined with reusable tokens is not known: " + e.getMessage());
+            return JoinedMachines.NONE;
+        }
     }
 
     StateFolder state() {

@@ -3,15 +3,18 @@ package io.slipway.installer.cli;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Machine;
 import io.slipway.client.json.Json;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.machines.JoinedMachines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** Shows the state of the hosts. */
@@ -19,7 +22,8 @@ import picocli.CommandLine.Command;
         name = "status",
         description = {
             "Shows the release and the state of the daemons on each host, and the format level.",
-            "Changes nothing."
+            "It also lists the machines that joined with reusable tokens, which do not count for the exit code. Changes"
+                    + " nothing."
         },
         footer = {
             "%nExit codes: 0 all daemons are running, 1 at least one is not.",
@@ -41,6 +45,15 @@ final class StatusCommand extends HostsCommand {
     }
 
     private record Line(String host, String roles, String release, String master, String agent) {
+        static Line of(Machine machine) {
+            return new Line(
+                    machine.name(),
+                    "joined machine",
+                    machine.release().or(machine::version).orElse("unknown"),
+                    "none",
+                    machine.state());
+        }
+
         boolean isHealthy(HostSpec spec) {
             return !release.isEmpty()
                     && (!spec.isMaster() || master.equals("active"))
@@ -84,7 +97,13 @@ final class StatusCommand extends HostsCommand {
                 lines.add(line);
                 bad += line.isHealthy(spec) ? 0 : 1;
             }
-            print(lines);
+            boolean hasMaster = lines.stream().anyMatch(line -> line.master().equals("active"));
+            JoinedMachines joined = hasMaster ? session.joined() : JoinedMachines.NONE;
+            print(Stream.concat(lines.stream(), joined.machines().stream().map(Line::of))
+                    .toList());
+            if (!joined.equals(JoinedMachines.NONE)) {
+                joined.behind(session.releases().currentName()).forEach(session::note);
+            }
             if (bad > 0) {
                 throw new CommandException(bad + " of " + Format.count(lines.size(), "host")
                         + (bad == 1 ? " is" : " are") + " not running");

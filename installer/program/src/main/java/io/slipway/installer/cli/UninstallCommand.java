@@ -3,8 +3,12 @@ package io.slipway.installer.cli;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.terminal.Format;
+import io.slipway.client.ClientException;
+import io.slipway.client.SlipwayClient;
 import io.slipway.installer.fleet.Outcome;
+import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.machines.JoinedMachines;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.rollout.MasterHistory;
 import io.slipway.installer.steps.Ownership;
@@ -42,9 +46,13 @@ final class UninstallCommand extends HostsCommand {
         try (Session session = session()) {
             String name = session.inventory().clusterName();
             listData(session);
+            JoinedMachines joined = session.joined();
+            joined.sentence("not reached by SSH: the masters stop the tasks, but the files stay.")
+                    .ifPresent(terminal()::note);
             if (!yes) {
                 confirm(name);
             }
+            dismiss(session, joined);
             List<HostSpec> lost = formerMasters(session, true);
             List<HostSpec> hosts = Stream.of(session.inventory().hosts(), formerMasters(session, false), lost)
                     .flatMap(List::stream)
@@ -76,6 +84,25 @@ final class UninstallCommand extends HostsCommand {
                                             .filter(Outcome::ok)
                                             .count(),
                                     "host") + ".");
+            joined.sentence("left: delete such machines, and the templates that start them.")
+                    .ifPresent(terminal()::line);
+        }
+    }
+
+    /** While there are masters to do it. An agent that is marked as gone stops its tasks. */
+    private void dismiss(Session session, JoinedMachines joined) {
+        if (joined.equals(JoinedMachines.NONE)) {
+            return;
+        }
+        try {
+            SlipwayClient client =
+                    session.cluster().answering(session.inventory().masters());
+            joined.tokens().forEach(token -> client.joinTokens().revoke(token.id()));
+            client.nodes().all().stream()
+                    .filter(node -> joined.has(node.hostname()))
+                    .forEach(node -> client.nodes().remove(node.id()));
+        } catch (HostException | ClientException e) {
+            terminal().note("warning: tasks may keep running on the joined machines: " + e.getMessage());
         }
     }
 

@@ -77,10 +77,14 @@ public final class Credentials {
         } catch (CertificateException | UncheckedIOException e) {
             throw new CredentialsException("cannot issue a certificate for a master: " + e.getMessage());
         }
-        List<Secrets.TlsFile> trust = ca.trust().files().stream()
+        return new Secrets.Tls(authorities(), files, account.firstAdmin(), frontDoor);
+    }
+
+    /** The certificates of the authorities, which every agent gets. */
+    public List<Secrets.TlsFile> authorities() {
+        return ca.trust().files().stream()
                 .map(file -> new Secrets.TlsFile(file.name(), file.text(), file.secret()))
                 .toList();
-        return new Secrets.Tls(trust, files, account.firstAdmin(), frontDoor);
     }
 
     /** The installer's account in the cluster. */

@@ -127,6 +127,27 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
                 .toList();
     }
 
+    /**
+     * The Java for the daemons; empty for that of the release.
+     *
+     * @throws HostException if there is none that runs here
+     */
+    public String javaHome(Inventory inventory, Optional<BundledJava> bundled) {
+        if (bundled.filter(java -> !java.runsOn(machine())).isPresent()) {
+            throw new HostException(
+                    HostException.Kind.FAILED,
+                    "the Java in the archive is for " + bundled.get().text() + ", but the machine is "
+                            + machine().text(),
+                    BundledJava.REMEDY);
+        }
+        return inventory
+                .javaHome()
+                .or(() -> bundled.map(java -> ""))
+                .or(() -> javaHomes().stream().findFirst())
+                .orElseThrow(() -> new HostException(
+                        HostException.Kind.FAILED, "no Java 17 or newer", "install one, or use an archive with a JRE"));
+    }
+
     private static int version(String java) {
         return Integer.parseInt(java.substring(0, java.indexOf(' ')));
     }

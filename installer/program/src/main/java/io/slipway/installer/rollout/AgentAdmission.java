@@ -115,7 +115,8 @@ final class AgentAdmission {
     /**
      * Stops agents that were removed from the cluster and are added again, and deletes their revoked certificates.
      * Their tasks are stopped when they join again. It does the same for agents whose certificate has expired while
-     * they ran; these keep their tasks.
+     * they ran, and for machines that used a reusable token and are now in {@code cluster.yaml}; these keep their
+     * tasks.
      *
      * @return whether there were any
      */
@@ -123,6 +124,7 @@ final class AgentAdmission {
         Set<String> revoked = new HashSet<>();
         Poller.until(clock, TOKEN_LIMIT, "the list of removed agents", () -> {
             revoked.addAll(masters.nodes().revokedKeys());
+            masters.joinTokens().machines().forEach(machine -> revoked.add(machine.key()));
             return Optional.empty();
         });
         List<HostSpec> specs = agents.stream().map(Node::spec).toList();

@@ -39,8 +39,11 @@ public final class NodeRemoval {
     private static final Set<String> EMPTY = Set.of("drained", "unreachable");
 
     private static final int UNKNOWN = 404;
+    private static final String GOT_DATA =
+            "the node was not removed, because it got data in the meantime; 'slipway node activate' ends its drain";
 
     private final Setting setting;
+    private final Set<String> joined;
 
     /**
      * What it works with.
@@ -61,7 +64,13 @@ public final class NodeRemoval {
 
     /** @param setting what it works with */
     public NodeRemoval(Setting setting) {
+        this(setting, Set.of());
+    }
+
+    /** @param joined the machines that joined with a reusable token: only the masters are asked about them */
+    public NodeRemoval(Setting setting, Set<String> joined) {
         this.setting = setting;
+        this.joined = Set.copyOf(joined);
     }
 
     /**
@@ -75,7 +84,9 @@ public final class NodeRemoval {
     public List<String> check(List<HostSpec> specs, boolean gone) {
         List<NodeVolumes> all = new ArrayList<>();
         for (HostSpec spec : specs) {
-            if (gone) {
+            if (joined.contains(spec.address())) {
+                all.add(ofMachine(spec.address()));
+            } else if (gone) {
                 all.add(new NodeVolumes(spec.address(), recorded(lastAddress(spec)), List.of()));
             } else {
                 naming(spec, () -> all.add(volumes(spec, facts(spec).address(spec))));
@@ -112,6 +123,20 @@ public final class NodeRemoval {
                         .orThrow());
     }
 
+    /** The masters list the scheduler's volumes, and know whether other frameworks have any. */
+    private NodeVolumes ofMachine(String address) {
+        List<Volumes.Volume> recorded = recorded(address);
+        if (recorded.isEmpty()
+                && !setting.deleteVolumes()
+                && agent(address).isPresent()
+                && client().joinTokens().machines().stream()
+                        .anyMatch(one -> one.name().equals(address) && one.holdsData())) {
+            throw new RolloutException(
+                    address + " was not removed, because another framework has volumes there.\n" + NodeVolumes.REMEDY);
+        }
+        return new NodeVolumes(address, recorded, List.of());
+    }
+
     private List<Volumes.Volume> volumes() {
         List<Volumes.Volume> all = new ArrayList<>();
         Poller.until(setting.clock(), ANSWER_LIMIT, "the list of volumes", () -> {
@@ -142,7 +167,19 @@ public final class NodeRemoval {
      *     changed then
      */
     public void remove(HostSpec spec) {
-        naming(spec, () -> leave(spec));
+        if (joined.contains(spec.address())) {
+            dismiss(spec);
+        } else {
+            naming(spec, () -> leave(spec));
+        }
+    }
+
+    private void dismiss(HostSpec machine) {
+        Optional<Node> agent = agent(machine.address());
+        agent.filter(one -> !EMPTY.contains(one.state())).ifPresent(this::drain);
+        refuse(List.of(ofMachine(machine.address())), GOT_DATA);
+        boolean unused = forget(machine.address(), agent);
+        log(machine, "removed");
     }
 
     private static void naming(HostSpec spec, Runnable work) {
@@ -180,10 +217,7 @@ public final class NodeRemoval {
                 setting.progress().accept(address + "  the agent is stopped, so there are no tasks to move");
             }
         }
-        refuse(
-                List.of(volumes(spec, address)),
-                "the node was not removed, because it got data in the meantime;"
-                        + " 'slipway node activate' ends its drain");
+        refuse(List.of(volumes(spec, address)), GOT_DATA);
         Duration timeout = setting.inventory().ssh().commandTimeout();
         boolean unused = setting.fleet()
                 .on(spec, (same, host) -> {
@@ -214,7 +248,9 @@ public final class NodeRemoval {
     }
 
     private String lastAddress(HostSpec spec) {
-        return KnownAddresses.of(setting.state(), spec).orElse(spec.address());
+        return KnownAddresses.of(setting.state(), spec)
+                .filter(any -> !joined.contains(spec.address()))
+                .orElse(spec.address());
     }
 
     /** Returns whether the masters knew the agent. */

@@ -5,7 +5,6 @@ import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
-import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.plan.DesiredState;
 import io.slipway.installer.plan.Item;
 import io.slipway.installer.plan.Layout;
@@ -138,26 +137,13 @@ public final class Rollout {
     }
 
     private Optional<String> javaHome(HostSpec spec, Facts facts) {
-        Optional<BundledJava> bundled = setting.release().id().java();
-        if (bundled.filter(java -> !java.runsOn(facts.machine())).isPresent()) {
-            work.fail(
-                    spec,
-                    "the Java in the archive is for " + bundled.get().text() + ", but the machine is "
-                            + facts.machine().text(),
-                    BundledJava.REMEDY);
+        try {
+            return Optional.of(
+                    facts.javaHome(setting.inventory(), setting.release().id().java()));
+        } catch (HostException e) {
+            work.fail(spec, e);
             return Optional.empty();
         }
-        if (setting.inventory().javaHome().isPresent()) {
-            return setting.inventory().javaHome();
-        }
-        if (bundled.isPresent()) {
-            return Optional.of("");
-        }
-        Optional<String> found = facts.javaHomes().stream().findFirst();
-        if (found.isEmpty()) {
-            work.fail(spec, "no Java 17 or newer", "install one, or use an archive with a JRE");
-        }
-        return found;
     }
 
     /** Plans the steps for these hosts. Hosts that cannot be checked are marked as failed. */

@@ -110,7 +110,7 @@ class DependencyRulesTest {
             may("pipeline.batch", "pipeline.timeseries"),
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http"),
-            may("installer", "cli client backups certificates settings http runtime"),
+            may("installer", "cli client backups certificates settings http json runtime"),
             may("cli", "compose yaml client backups packages artifacts http runtime resources " + API),
             may(
                     "node",
