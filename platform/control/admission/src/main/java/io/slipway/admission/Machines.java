@@ -26,17 +26,17 @@ public final class Machines {
     private int leadership;
     private volatile List<Problem> problems = List.of();
 
-    private Machines(Admission admission, Census.Source cluster, EventLoop loop) {
+    /** It removes nothing before {@link #watch}. */
+    public Machines(ComponentContext context, Admission admission, Census.Source cluster) {
         this.admission = admission;
         this.cluster = cluster;
-        this.loop = loop;
+        this.loop = context.loop();
     }
 
     /** Starts to watch whenever this master leads. */
-    public static Machines start(ComponentContext context, Admission admission, Census.Source cluster) {
-        Machines machines = new Machines(admission, cluster, context.loop());
-        machines.later();
-        return machines;
+    public Machines watch() {
+        later();
+        return this;
     }
 
     Admission admission() {

@@ -44,7 +44,7 @@ class MachinesTest {
     private Machines machines;
 
     /** An agent's id is its hostname. */
-    private static final class FakeCluster implements Census.Source {
+    static final class FakeCluster implements Census.Source {
         final Map<String, List<Census.Agent>> agents = new HashMap<>();
         final Set<String> stranded = new HashSet<>();
         boolean doubtful;
@@ -73,7 +73,7 @@ class MachinesTest {
         MemoryLog log = new MemoryLog(disk, time.newLoop("log"), () -> Duration.ofMillis(10));
         ComponentContext context = new ComponentContext(time.newLoop("admission"), ids, new Metrics());
         admission = Admission.start(context, log);
-        machines = Machines.start(context, admission, cluster);
+        machines = new Machines(context, admission, cluster).watch();
         log.start();
         cluster.put("installed", ANSWERS);
         cluster.put("master", ANSWERS);

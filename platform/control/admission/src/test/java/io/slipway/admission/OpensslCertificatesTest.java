@@ -136,12 +136,14 @@ class OpensslCertificatesTest {
 
     private URI serve(Path master) {
         MemoryLog log = new MemoryLog(new MemoryDisk(), time.newLoop("log"), () -> Duration.ofMillis(10));
-        admission = Admission.start(
-                new ComponentContext(time.newLoop("admission"), new Ids(new Random(1)), new Metrics()), log);
+        ComponentContext context =
+                new ComponentContext(time.newLoop("admission"), new Ids(new Random(1)), new Metrics());
+        admission = Admission.start(context, log);
         log.start();
         time.advance(Duration.ofSeconds(1));
         NodeTls tls = open(master, Peer.Role.MASTER);
-        JoinApi api = new JoinApi(admission, tls, master, Duration.ofDays(90), Clock.system());
+        Machines machines = new Machines(context, admission, new MachinesTest.FakeCluster());
+        JoinApi api = new JoinApi(machines, tls, master, Duration.ofDays(90), Clock.system());
         HttpServer server = HttpServer.start(
                 HttpServerConfig.loopback(0)
                         .withTls(Optional.of(new ServerTls(tls.frontDoor(), ServerTls.Clients.ANYBODY))),

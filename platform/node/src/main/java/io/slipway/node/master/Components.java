@@ -257,7 +257,7 @@ public final class Components {
                 () -> master.view()
                         .thenApply(view -> AgentVersions.problems(view, Distribution.VERSION))
                         .thenCombine(
-                                context.shared().machines().behind(Distribution.VERSION),
+                                machines(context).behind(Distribution.VERSION),
                                 (agents, machines) -> Stream.concat(agents.stream(), machines.stream())
                                         .toList()));
     }
@@ -355,16 +355,27 @@ public final class Components {
     }
 
     private static Started join(Wiring.Context context) {
-        Machines machines = context.shared().machines();
         return context.base()
                 .config()
                 .tls()
-                .map(tls -> Started.serving(tls.joinApi().apply(machines)).withHealth(() -> {
-                    UnitHealth own = tls.health().get();
-                    return own.withProblems(Stream.concat(own.problems().stream(), machines.problems().stream())
-                            .toList());
-                }))
+                .map(tls -> join(tls, machines(context).watch()))
                 .orElse(Started.serving(PrefixRouter.NOT_FOUND));
+    }
+
+    private static Started join(ControlPlane.Tls tls, Machines machines) {
+        return Started.serving(tls.joinApi().apply(machines)).withHealth(() -> {
+            UnitHealth own = tls.health().get();
+            return own.withProblems(Stream.concat(own.problems().stream(), machines.problems().stream())
+                    .toList());
+        });
+    }
+
+    private static Machines machines(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        return new Machines(
+                context.base().shared(),
+                shared.admission(),
+                new MasterCensus(context.base(), shared.master(), shared.scheduler()));
     }
 
     private static HttpHandler diagnostics(Wiring.Context context) {

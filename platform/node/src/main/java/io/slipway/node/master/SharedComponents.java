@@ -12,7 +12,6 @@ import io.slipway.access.teams.Teams;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
-import io.slipway.admission.Machines;
 import io.slipway.alerts.Alerts;
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.folders.Folders;
@@ -59,7 +58,6 @@ import java.util.List;
 record SharedComponents(
         Epochs epochs,
         Admission admission,
-        Machines machines,
         Secrets secrets,
         RegistryLogins logins,
         Teams teams,
@@ -109,7 +107,6 @@ record SharedComponents(
         return new SharedComponents(
                 epochs,
                 admission,
-                Machines.start(base.shared(), admission, new MasterCensus(base, master, scheduler)),
                 secrets,
                 logins,
                 teams,
