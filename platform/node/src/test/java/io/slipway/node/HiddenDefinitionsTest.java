@@ -39,6 +39,10 @@ class HiddenDefinitionsTest extends TlsCluster {
              'labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'of-TEAM.localhost','DCOS_PACKAGE_NAME':'of-TEAM',
               'DCOS_PACKAGE_VERSION':'1'}%s}""";
 
+    private static final String FOLDER = """
+            {'commit':'of-TEAM','buildUrl':'https://ci.example.com/of-TEAM','objects':[
+             {'kind':'app','id':'/TEAM/web','file':'of-TEAM.yaml','digest':'of-TEAM','notes':{'a':'of-TEAM'}},
+             {'kind':'receiver','id':'TEAM-chat','file':'of-TEAM.yaml','digest':'of-TEAM'}]}""";
     /** They show a marker. After a colon: the type of a call. */
     private static final String WITH_DEFINITIONS = """
             /v2/apps /v2/apps?cmd=of-TEAM /v2/apps/TEAM/web /v2/apps/TEAM/* /v2/apps/TEAM/web/versions/VERSION
@@ -47,7 +51,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /slipway/v1/releases /slipway/v1/autoscale /slipway/v1/autoscale/TEAM/of-TEAM /v1/jobs /v1/jobs/TEAM.job
             /service/metronome/v1/jobs/TEAM.job /package/list /cosmos/service/describe /net/v1/endpoints
             /services/TEAM/web/v1/configurations/target /secrets/v1/secret/default?list=true
-            /slipway/v1/alerts /slipway/v1/discovery/tasks
+            /slipway/v1/alerts /slipway/v1/discovery/tasks /slipway/v1/folders /slipway/v1/folders?path=/TEAM/web
             /system/events?limit=1000 /slipway/v1/overview /slipway/v1/overview/services?flat=true
             /slipway/v1/overview/services/TEAM/web /slipway/v1/overview/search?q=TEAM /slipway/v1/overview/jobs
             /slipway/v1/overview/releases /slipway/v1/overview/events /slipway/v1/overview/routes
@@ -106,6 +110,14 @@ class HiddenDefinitionsTest extends TlsCluster {
         admin.send("POST", "/system/v1/policies", "{'hideDefinitions':true}");
         Await.get(open.ended);
         walk(shop);
+        plansAndRecords(shop);
+        plansAndRecords(member(admin, "vera", "viewer", "shop"));
+        expectStatus(
+                shop,
+                409,
+                "PATCH",
+                "/slipway/v1/folders/x?path=/shop",
+                "{'objects':[{'kind':'receiver','id':'bank-chat','file':'a.yaml'}]}");
         for (String path : WITH_DEFINITIONS.split("\\s+")) {
             expect(bank, path, "bank", text -> text.contains("of-bank"));
         }
@@ -133,12 +145,16 @@ class HiddenDefinitionsTest extends TlsCluster {
     }
 
     private static Reader developer(Reader admin, String team) {
-        admin.send("PUT", "/acs/api/v1/users/" + team, "{'password':'" + PASSWORD + "'}");
-        admin.send("PUT", "/acs/api/v1/users/" + team + "/grants", "{'role':'developer','path':'/" + team + "'}");
+        return member(admin, team, "developer", team);
+    }
+
+    private static Reader member(Reader admin, String name, String role, String team) {
+        admin.send("PUT", "/acs/api/v1/users/" + name, "{'password':'" + PASSWORD + "'}");
+        admin.send("PUT", "/acs/api/v1/users/" + name + "/grants", "{'role':'" + role + "','path':'/" + team + "'}");
         return new Reader(
-                team,
+                name,
                 admin.door,
-                json(admin.send("POST", "/acs/api/v1/tokens", "{'name':'t','uid':'" + team + "'}"))
+                json(admin.send("POST", "/acs/api/v1/tokens", "{'name':'t','uid':'" + name + "'}"))
                         .path("token")
                         .asText());
     }
@@ -157,6 +173,7 @@ class HiddenDefinitionsTest extends TlsCluster {
                 "{'id':'TEAM.job','description':'of-TEAM','run':{'cmd':'true','cpus':0.1,'mem':32,'disk':0}}");
         owner.send("PUT", "/secrets/v1/secret/default/" + team + "/of-" + team, "{'value':'v'}");
         owner.send("PUT", "/slipway/v1/alerts/silences/of-" + team, "{'path':'/" + team + "','seconds':3600}");
+        owner.send("PATCH", "/slipway/v1/folders/of-" + team + "?path=/" + team, FOLDER.replace("TEAM", team));
         Await.until("the output of a task of " + team, () -> {
             tasks.put(
                     team,
@@ -165,6 +182,28 @@ class HiddenDefinitionsTest extends TlsCluster {
                     && read(owner, "/system/v1/logs/v2/task/TASK", team).contains("of-" + team);
         });
         return owner;
+    }
+
+    /** A plan tells what differs, and the refusal of a record names the folder that has the object. */
+    private void plansAndRecords(Reader reader) {
+        String plan = "/slipway/v1/releases/plan";
+        String folder = "/slipway/v1/folders/";
+        expectStatus(reader, 200, "POST", plan, "{'apps':[{'id':'/shop/web','cmd':'true'}]}");
+        expectStatus(reader, 403, "POST", plan, "{'apps':[{'id':'/bank/web','cmd':'true'}]}");
+        expectStatus(reader, 403, "PATCH", folder + "x?path=/bank", "{}");
+        expectStatus(reader, 403, "DELETE", folder + "of-bank?path=/bank", "");
+        expectStatus(reader, 403, "DELETE", folder + "of-bank/preview?path=/bank", "");
+    }
+
+    private void expectStatus(Reader reader, int status, String method, String path, String json) {
+        HttpResponse.Full answer = reader.door
+                .send(reader.signed(HttpRequest.json(method, path, json.replace('\'', '"'))))
+                .join();
+        if (answer.status() != status
+                || answer.text().replace(path.split("\\?")[0], "").contains("of-bank")) {
+            wrong.add(reader.name + ", " + method + " " + path + " " + json + ": " + answer.status() + " "
+                    + answer.text());
+        }
     }
 
     private void walk(Reader reader) {
