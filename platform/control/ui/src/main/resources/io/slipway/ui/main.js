@@ -20,6 +20,7 @@ const PAGES = {
   create: { under: 'services', load: () => import('./service/editor.js') },
   task: { under: 'nodes', load: () => import('./pages/task.js') },
   releases: { name: 'Releases', menu: 'Run', load: () => import('./pages/releases.js') },
+  folders: { name: 'Folders', menu: 'Run', load: () => import('./pages/folders.js') },
   jobs: { name: 'Jobs', menu: 'Run', load: () => import('./pages/jobs.js') },
   packages: { name: 'Catalogue', menu: 'Run', load: () => import('./pages/packages.js') },
   pipelines: { name: 'Pipelines', menu: 'Run', load: () => import('./pages/pipelines.js') },

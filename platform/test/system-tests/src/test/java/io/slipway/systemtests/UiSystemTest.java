@@ -67,6 +67,14 @@ class UiSystemTest {
 
     @Nested
     @Order(3)
+    class Folders extends UiFolders {
+        Folders() {
+            super(UiSystemTest.this);
+        }
+    }
+
+    @Nested
+    @Order(4)
     class Roles extends UiRoles {
         Roles() {
             super(UiSystemTest.this);

@@ -30,6 +30,9 @@ export const links = {
   job: id => `/ui/jobs/${encodeURIComponent(id)}`,
   release: id => `/ui/releases/${encodeURIComponent(id)}`,
   package: name => `/ui/packages/${encodeURIComponent(name)}`,
+  folder: ({ name, path }) => `/ui/folders/${encodeURIComponent(name)}${path === '/' ? '' : escaped(path)}`,
+  /** The services whose ids have this text. */
+  search: q => withQuery('/ui/services', { q }),
   task: (agent, framework, task) => withQuery('/ui/task', { agent, framework, task }),
   /** The page of a service itself, behind the front door. */
   site: name => `/service/${escaped(name)}/`,

@@ -15,6 +15,7 @@ import { useWork } from '../parts/actions.js';
 import { Card, Copy, Facts, Loaded, Note, Problem } from '../parts/basics.js';
 import { FIELD, Value } from '../parts/diff.js';
 import { Fits, forecast } from '../parts/forecast.js';
+import { Undone, useSource } from '../parts/source.js';
 import { Table } from '../parts/table.js';
 
 const appsOf = spec => (spec.apps || spec.groups ? [...spec.apps ?? [], ...(spec.groups ?? []).flatMap(appsOf)] : [spec]);
@@ -160,6 +161,7 @@ function Steps({ definition, app, before, reviewing }) {
 export function Install({ definition, query: { app, step } }) {
   const load = async () => (app ? (await cosmos('service/describe', { appId: app })).userProvidedOptions ?? {} : null);
   return html`
+    <${Undone} of=${useSource('package', app)} options />
     <${Loaded} state=${useData(`options ${app}`, { load, once: true })}>${before => html`
       <${Steps} definition=${definition} app=${app} before=${before} reviewing=${step === 'review'} />`}
     <//>`;

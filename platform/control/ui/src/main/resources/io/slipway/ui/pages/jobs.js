@@ -11,6 +11,7 @@ import { jobSections } from '../forms/sections.js';
 import { Action } from '../parts/actions.js';
 import { announce, Card, Facts, Folded, Heading, Loaded, Status, Time } from '../parts/basics.js';
 import { Log } from '../parts/log.js';
+import { Source, Undone, useSource } from '../parts/source.js';
 import { List, Table, useList } from '../parts/table.js';
 
 const CRUMBS = [['Jobs', '/ui/jobs']];
@@ -112,7 +113,7 @@ function Details({ job }) {
     </div>`;
 }
 
-function Pause({ job }) {
+function Pause({ job, source }) {
   const enabled = !job.schedules.some(schedule => schedule.enabled);
   const run = async () => {
     for (const { nextRunAt, nextRuns, ...schedule } of job.schedules) {
@@ -121,23 +122,25 @@ function Pause({ job }) {
   };
   return html`
     <${Action} label=${enabled ? 'Resume schedule' : 'Pause schedule'} run=${run}
-      done=${enabled ? 'It runs by its schedule again.' : 'It only runs on request now.'} />`;
+      done=${enabled ? 'It runs by its schedule again.' : 'It only runs on request now.'}
+      children=${source && !enabled && html`<${Undone} of=${source} />`} />`;
 }
 
 function Job({ id }) {
   const state = useData(`${api(id)}?embed=activeRuns,schedules,history`, { watch: { jobs: id }, every: 15000 });
+  const source = useSource('job', id, { jobs: id });
   const remove = () => send('DELETE', `${api(id)}?stopCurrentJobRuns=true`).then(() => go('/ui/jobs'));
   return html`
     <${Heading} title=${id} crumbs=${CRUMBS}>
       ${may.readFiles(pathOf(id)) && html`<a class="button" data-key="l" href="${links.job(id)}/-/logs">Output of all runs</a>`}
       ${state.data && may.change(pathOf(id)) && html`
         <${Action} label="Delete" title="Delete ${id}" kind="danger" run=${remove} done="Deleted ${id}.">
-          <p>Its active runs are stopped. Its schedules and history are removed.</p>
+          <p>Its active runs are stopped. Its schedules and history are removed.</p><${Undone} of=${source} />
         <//>
-        ${state.data.schedules?.length > 0 && html`<${Pause} job=${state.data} />`}
+        ${state.data.schedules?.length > 0 && html`<${Pause} job=${state.data} source=${source} />`}
         <a class="button" data-key="e" href="${links.job(id)}/-/edit">Edit</a><${RunNow} id=${id} kind="primary" />`}
     <//>
-    <${Loaded} state=${state}>${job => html`<${Details} job=${job} />`}<//>`;
+    <${Loaded} state=${state}>${job => html`<${Source} of=${source} /><${Details} job=${job} />`}<//>`;
 }
 
 const Output = ({ id }) => html`
@@ -160,6 +163,7 @@ function Form({ id }) {
   };
   return html`
     <${Heading} title=${id ? `Edit ${id}` : 'Create a job'} crumbs=${CRUMBS} />
+    <${Undone} of=${useSource('job', id)} />
     <${Loaded} state=${useData(`job ${id}`, { load, once: true })}>${base => html`
       <${DocumentEditor} name="job ${id ?? ''}" start=${{ base }} sections=${() => jobSections(!id)} save=${save}
         current=${id && (async () => ({ base: await load() }))} label="Save" cancel=${id ? links.job(id) : '/ui/jobs'} />`}

@@ -6,7 +6,8 @@ import { words } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Card, Empty, Facts, Folded, Heading, Loaded, Tabs } from '../parts/basics.js';
+import { Card, Empty, External, Facts, Folded, Heading, Loaded, Tabs } from '../parts/basics.js';
+import { ShortSource, useSources } from '../parts/source.js';
 import { PackageSymbol } from '../parts/symbols.js';
 import { QueryInput, Table } from '../parts/table.js';
 import { AtStake, wipedWith } from '../parts/volumes.js';
@@ -14,10 +15,6 @@ import { Install, Needs } from './install.js';
 
 const CARDS_MAX = 200;
 const CRUMBS = [['Catalogue', '/ui/packages']];
-
-/** Repositories are not trusted: only web addresses become links. */
-const External = ({ to, children }) =>
-  (/^https?:\/\//.test(to ?? '') ? html`<a href=${to} rel="noreferrer">${children}</a>` : children);
 
 function InstalledActions({ row }) {
   const uninstall = values =>
@@ -42,8 +39,9 @@ function Installed({ name }) {
   const state = useData(`installed ${name}`, { load, watch: { deployments: '*' } });
   const rows = (state.data?.packages ?? [])
     .map(one => ({ ...one.packageInformation.packageDefinition, id: one.appId, update: one.updateVersion }));
+  const sourceOf = useSources('package', rows.map(row => row.id), { deployments: '*' });
   const columns = [
-    { name: 'Id', cell: row => html`<a href=${withQuery('/ui/services', { q: row.id })}>${row.id}</a>` },
+    { name: 'Id', cell: row => html`<a href=${links.search(row.id)}>${row.id}</a><${ShortSource} of=${sourceOf(row.id)} />` },
     { name: 'Package', cell: row => html`<a href=${links.package(row.name)}>${row.name}</a> <span class="soft">${row.version}</span>
       ${row.update && html`<small>An update is available.</small>`}` },
     { name: 'Actions', unnamed: true, cell: row => html`<${InstalledActions} row=${row} />` },

@@ -7,6 +7,7 @@ import { links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Card, Heading, Note, ServiceLinks, Time } from '../parts/basics.js';
+import { ShortSource, Undone, useSources } from '../parts/source.js';
 import { List, useList } from '../parts/table.js';
 
 const path = name => `/secrets/v1/secret/default/${escaped(name.replace(/^\/+/, ''))}`;
@@ -49,16 +50,17 @@ function EarlierVersions({ secret }) {
   return html`<${Input} name="version" label="To version" options=${options} />`;
 }
 
-const SecretActions = ({ secret }) => may.change(`/${secret.id}`) && html`
+const SecretActions = ({ secret, source }) => may.change(`/${secret.id}`) && html`
   <span class="row">
     <${Action} label="Change" title="Change ${secret.id}" confirm="Save" kind="small" done="Changed ${secret.id}."
       forcible run=${values => change(secret, '', values)}>
       <p>Tasks get the new value when they start.</p><${Input} ...${VALUE} /><${Restart} secret=${secret} />
+      <${Undone} of=${source} />
     <//>
     ${secret.versions.length > 1 && html`
       <${Action} label="Roll back" title="Roll back ${secret.id}" kind="small" done="Rolled back ${secret.id}."
         forcible run=${values => change(secret, `?rollback=${parseInt(values.version, 10)}`, values)}>
-        <${EarlierVersions} secret=${secret} /><${Restart} secret=${secret} />
+        <${EarlierVersions} secret=${secret} /><${Restart} secret=${secret} /><${Undone} of=${source} />
       <//>`}
     ${secret.outdated > 0 && html`
       <${Action} label="Restart users" title="Restart the users of ${secret.id}" confirm="Restart" kind="small"
@@ -73,8 +75,8 @@ const SecretActions = ({ secret }) => may.change(`/${secret.id}`) && html`
     <//>
   </span>`;
 
-const COLUMNS = [
-  { name: 'Name', sort: 'id', cell: secret => html`<code>${secret.id}</code>` },
+const columns = sourceOf => [
+  { name: 'Name', sort: 'id', cell: secret => html`<code>${secret.id}</code><${ShortSource} of=${sourceOf(secret.id)} />` },
   { name: 'Version', minor: true, cell: secret => secret.versions[0].number },
   { name: 'Changed', minor: true, cell: ({ versions: [{ created }] }) => created && html`<${Time} at=${created} />` },
   {
@@ -82,8 +84,14 @@ const COLUMNS = [
     sort: '-userCount',
     cell: secret => (secret.userCount ? html`<${Users} secret=${secret} />` : html`<span class="soft">No service or job</span>`),
   },
-  { name: 'Actions', unnamed: true, cell: secret => html`<${SecretActions} secret=${secret} />` },
+  { name: 'Actions', unnamed: true, cell: secret => html`<${SecretActions} secret=${secret} source=${sourceOf(secret.id)} />` },
 ];
+
+function Secrets() {
+  const list = useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*', jobs: '*' } });
+  const sourceOf = useSources('secret', list.state.data?.items.map(secret => secret.id) ?? [], { secrets: '*' });
+  return html`<${List} list=${list} label="Secrets" columns=${columns(sourceOf)} none="There are no secrets." />`;
+}
 
 export const Page = () => html`
   <${Heading} title="Secrets">
@@ -94,7 +102,4 @@ export const Page = () => html`
         <${Input} ...${VALUE} />
       <//>`}
   <//>
-  <${Card}>
-    <${List} list=${useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*', jobs: '*' } })} label="Secrets"
-      columns=${COLUMNS} none="There are no secrets." />
-  <//>`;
+  <${Card}><${Secrets} /><//>`;

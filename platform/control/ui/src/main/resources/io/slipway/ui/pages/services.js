@@ -10,6 +10,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Bar, Card, Folded, groupCrumbs, Heading, Status, Tabs, Time, tone } from '../parts/basics.js';
 import { GroupVersions } from '../parts/groupversions.js';
 import { Log } from '../parts/log.js';
+import { SomeUndone } from '../parts/source.js';
 import { List, QueryInput, useList } from '../parts/table.js';
 import { StoredData } from '../parts/volumes.js';
 import { restart, scale } from '../service/operations.js';
@@ -33,17 +34,18 @@ function Selected({ services, onDone }) {
   const name = count(services.length, 'service');
   const all = operation => values => forEach(services, service => operation(service, values)).then(onDone);
   const ids = html`<p><${Folded} text=${services.map(service => service.id).join(', ')} /></p>`;
+  const undone = html`<${SomeUndone} ids=${services.map(service => service.id)} />`;
   return html`
     <span class="row">
       <b>${name}:</b>
       <${Action} label="Scale" title="Scale ${name}" done="Scaling ${name}."
         run=${all((service, values) => scale(service, Number(values.instances)))}>
-        ${ids}<${InstancesInput} services=${services} label="Instances of each" />
+        ${ids}<${InstancesInput} services=${services} label="Instances of each" />${undone}
       <//>
       <${Action} label="Restart" title="Restart ${name}" done="Restarting ${name}."
         run=${all(service => restart(service))}>${ids}<//>
       <${Action} label="Stop" title="Stop ${name}" kind="danger" done="Stopping ${name}."
-        run=${all(service => scale(service, 0))}>${ids}<//>
+        run=${all(service => scale(service, 0))}>${ids}${undone}<//>
     </span>`;
 }
 

@@ -8,6 +8,7 @@ import { go, links } from '../core/router.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Address, Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks, Time } from '../parts/basics.js';
+import { Source, Undone, useSource } from '../parts/source.js';
 import { Table } from '../parts/table.js';
 import { AtStake } from '../parts/volumes.js';
 import { SetQuota, Use } from './quotas.js';
@@ -135,7 +136,7 @@ function Accounts({ team }) {
     <//>`;
 }
 
-function Settings({ team }) {
+function Settings({ team, source }) {
   const save = values => change(team, {
     pool: values.pool === team.pool?.name ? undefined : values.pool,
     exclusive: Boolean(values.pool && values.exclusive),
@@ -150,6 +151,7 @@ function Settings({ team }) {
         label="Keep these nodes for their teams" />
       <${Input} name="counts" type="checkbox" value="yes" defaultChecked=${team.countsDisk} label="Count what volumes really hold" />
       <${Input} name="hosts" label="Hosts for receivers" value=${team.receiverHosts.join(', ')} help="Owners may send alerts there." />
+      <${Undone} of=${source} />
     <//>`;
 }
 
@@ -212,19 +214,20 @@ const Details = ({ team }) => html`
 
 function Team({ name, onRemoved }) {
   const state = useData(path(name), WATCH);
+  const source = useSource('team', name);
   const remove = ({ wipe }) => send('DELETE', withQuery(path(name), { wipe: Boolean(wipe), report: true }))
     .then(({ stays }) => onRemoved(stays)).then(() => go('/ui/teams'));
   return html`
     <${Heading} title=${name} crumbs=${[['Teams', '/ui/teams']]}>
       ${may.administer() && state.data && html`
-        <${Settings} team=${state.data} />
+        <${Settings} team=${state.data} source=${source} />
         <${Action} label="Remove the team" confirm="Remove" kind="danger" typed=${name} run=${remove} done="Removed ${name}.">
           <p>This removes its group, quota, policy, names, CI accounts, receivers and logs, and its members' roles for /${name}.</p>
           <${Input} type="checkbox" name="wipe" label="Also delete its secrets and volumes" />
           <${AtStake} app=${`/${name}`} only=${row => row.recorded && /persistent|named/.test(row.kind)} />
         <//>`}
     <//>
-    <${Loaded} state=${state}>${team => html`<${Details} team=${team} />`}<//>`;
+    <${Loaded} state=${state}>${team => html`<${Source} of=${source} /><${Details} team=${team} />`}<//>`;
 }
 
 /** What stays of the team that was just removed. The list takes it when it opens. */

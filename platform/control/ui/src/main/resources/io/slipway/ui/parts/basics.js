@@ -19,11 +19,12 @@ export function announce(text) {
 }
 
 const TONES = {
-  ok: 'running ready healthy active live succeeded success complete good done up valid busy used',
+  ok: 'running ready healthy active live succeeded success complete good done up valid busy used applied',
   bad: 'unavailable failing failed unhealthy unreachable disconnected rollback-failed error lost refused down bad critical'
     + ' tls-failed',
-  wait: 'waiting degraded draining awaited rolling-back rolled-back delayed stopping killing no-data warning under-pressure',
-  go: 'deploying releasing starting started staging in_progress unchecked connecting requested',
+  wait: 'waiting degraded draining awaited rolling-back rolled-back delayed stopping killing no-data warning under-pressure'
+    + ' changed-by-hand removed-by-hand removing',
+  go: 'deploying releasing starting started staging in_progress unchecked connecting requested applying',
 };
 
 export const tone = status =>
@@ -158,6 +159,11 @@ export function Copy({ text, label = 'Copy' }) {
     () => announce('Copied.'), () => announce('The browser does not allow copying. Select the text instead.'));
   return html`<button type="button" class="small" onClick=${click}>${label}</button>`;
 }
+
+export const isWebAddress = text => /^https?:\/\//.test(text ?? '');
+
+/** Repositories and builds are not trusted: only web addresses become links. */
+export const External = ({ to, children }) => (isWebAddress(to) ? html`<a href=${to} rel="noreferrer">${children}</a>` : children);
 
 export const Address = ({ text, to }) => html`
   <span class="row"><code>${to ? html`<a href=${to}>${text}</a>` : text}</code><${Copy} text=${text} /></span>`;

@@ -57,21 +57,25 @@ export function QueryInput({ name, label, resets = 'after' }) {
   return html`<input type="search" aria-label=${label} placeholder=${label} value=${typed ?? value} onInput=${input} />`;
 }
 
+/** What the user has chosen in a list, which is in the address. With a `state` it is a list for `List`. */
+export function useChoice(order, prefix = '') {
+  const { query } = route.use();
+  const [q, status, after] = ['q', 'status', 'after'].map(key => query[prefix + key] ?? '');
+  const address = changes =>
+    here(Object.fromEntries(Object.entries({ after: '', ...changes }).map(([key, value]) => [prefix + key, value])));
+  return { request: { q, status, sort: query[`${prefix}sort`] ?? order, after }, prefix, address };
+}
+
 /**
- * A list of the overview API. What the user chooses is in the address.
+ * A list of the overview API.
  *
  * @param options of `useData`, and `parameters` for the server, the default `sort`, and a `prefix` for the parameters
  *   of a second list on a page
  */
-export function useList(name, { parameters = {}, sort: order, prefix = '', ...options } = {}) {
-  const { query } = route.use();
-  const [q, status, after] = ['q', 'status', 'after'].map(key => query[prefix + key] ?? '');
-  const sort = query[`${prefix}sort`] ?? order;
-  const request = { ...parameters, q, status, sort, after };
-  const state = useData(withQuery(`${OVERVIEW}/${name}`, request), { keep: true, ...options });
-  const address = changes =>
-    here(Object.fromEntries(Object.entries({ after: '', ...changes }).map(([key, value]) => [prefix + key, value])));
-  return { state, request, prefix, address };
+export function useList(name, { parameters = {}, sort, prefix, ...options } = {}) {
+  const choice = useChoice(sort, prefix);
+  const request = { ...parameters, ...choice.request };
+  return { ...choice, request, state: useData(withQuery(`${OVERVIEW}/${name}`, request), { keep: true, ...options }) };
 }
 
 function Pager({ page, list }) {

@@ -7,6 +7,7 @@ import { bytes, sentence } from '../core/format.js';
 import { may } from '../core/session.js';
 import { Action, Input } from './actions.js';
 import { Card, Problem, Status, Time } from './basics.js';
+import { ShortSource, useSources } from './source.js';
 import { Table } from './table.js';
 
 const VOLUMES = '/slipway/v1/volumes';
@@ -70,9 +71,14 @@ export function StoredData({ app, agentId }) {
   const [changes, setChanges] = useState(0);
   const { data } = useData(`${path} ${changes}`, { load: signal => get(path, signal), once: true });
   const rows = data?.volumes ?? [];
+  const sourceOf = useSources('volume', rows.flatMap(row => row.names));
   const actions = row => may.change(row.app) && html`<${Actions} row=${row} changed=${() => setChanges(changes + 1)} />`;
   const columns = [
-    { name: 'Volume', cell: row => html`<code>${title(row)}</code><small>${sentence(row.note)}</small>` },
+    {
+      name: 'Volume',
+      cell: row => html`
+        <code>${title(row)}</code><small>${sentence(row.note)}</small><${ShortSource} of=${row.names.map(sourceOf).find(Boolean)} />`,
+    },
     { name: 'State', cell: row => html`<${Status} is=${row.state} />` },
     { name: 'Mounted by', minor: true, cell: row => row.users.join(', ') },
     { name: 'Node', minor: true, cell: row => row.host },

@@ -10,6 +10,7 @@ import { DocumentEditor } from '../forms/document.js';
 import { appSections, blankContainer, podSections } from '../forms/sections.js';
 import { announce, groupCrumbs, Heading, Loaded, Note, Tabs } from '../parts/basics.js';
 import { Fits, forecast } from '../parts/forecast.js';
+import { Undone } from '../parts/source.js';
 import { definition, detailsPath, replace, withInstances } from './operations.js';
 import { AT_ONCE, release, Strategy } from './strategy.js';
 
@@ -51,7 +52,7 @@ export function Page({ query }) {
 }
 
 /** @param from an earlier version to begin with */
-export function Edit({ service, from }) {
+export function Edit({ service, source, from }) {
   const opened = useMemo(() => service, []);
   const [strategy, setStrategy] = useState(AT_ONCE);
   const load = async signal => ({
@@ -76,6 +77,7 @@ export function Edit({ service, from }) {
   const name = `edit ${service.id} ${from ?? ''}`;
   return html`
     <${Heading} title="Edit ${service.id}" crumbs=${groupCrumbs(service.id)} />
+    <${Undone} of=${source} />
     <${Loaded} state=${useData(name, { load, once: true })}>${start => html`
       ${start.base.labels?.DCOS_PACKAGE_NAME && html`
         <${Note} kind="wait">

@@ -9,6 +9,7 @@ import { Card, groupCrumbs, Heading, Loaded, Tabs } from '../parts/basics.js';
 import { ServiceProblems } from '../parts/problems.js';
 import { EventList } from '../parts/events.js';
 import { ServiceHistory } from '../parts/history.js';
+import { Source, Undone, useSource } from '../parts/source.js';
 import { AtStake, wipedWith } from '../parts/volumes.js';
 import { Configuration } from './configuration.js';
 import { Deployments } from './deployments.js';
@@ -41,16 +42,18 @@ const tabsOf = (service, spec, open) => [
   (service.resident || service.mountsData) && { id: 'volumes', name: 'Volumes', View: Volumes },
 ].filter(tab => tab && (!tab.empty || tab.id === open)).map(tab => ({ ...tab, to: links.service(service.id, tab.id) }));
 
-function Actions({ service, spec }) {
+function Actions({ service, spec, source }) {
   const { id } = service;
   const instances = service.instances + service.ended;
   const stopped = instances === 0 && !service.coverage;
+  const undone = !spec?.autoscale && html`<${Undone} of=${source} />`; // an apply leaves the number to the autoscaler
   const erase = values => remove(service, Boolean(values.wipe), values.force).then(() => go(groupCrumbs(id).at(-1)[1]));
   return html`
     ${!isOnEveryNode(spec) && html`<${Action} label="Scale" title="Scale ${id}" forcible done="Scaling ${id}."
       run=${values => scale(service, Number(values.instances), values.force)}>
       <${InstancesInput} services=${[service]} label="Instances" value=${instances}
         help=${spec?.autoscale && `The autoscaler keeps it between ${spec.autoscale.min} and ${spec.autoscale.max}.`} />
+      ${undone}
     <//>`}
     ${instances > 0 && html`
       <${Action} label="Restart" title="Restart ${id}" forcible done="Restarting ${id}."
@@ -62,11 +65,11 @@ function Actions({ service, spec }) {
         run=${values => resume(service, values.force)} />` : html`
       <${Action} key="stop" label="Stop" title="Stop ${id}" kind="danger" forcible done="Stopping ${id}."
         run=${values => scale(service, 0, values.force)}>
-        <p>${count(instances, 'instance')} will be stopped. The definition and volumes are kept.</p>
+        <p>${count(instances, 'instance')} will be stopped. The definition and volumes are kept.</p>${undone}
       <//>`}
     <${Action} label="Delete" title="Delete ${id}" kind="danger" forcible done="Deleting ${id}." run=${erase}
       typed=${(service.resident || service.mountsData) && id}>
-      <p>Its instances are stopped and its definition is removed.</p>
+      <p>Its instances are stopped and its definition is removed.</p><${Undone} of=${source} />
       ${(service.resident || service.mountsData) && html`
         <${Input} type="checkbox" name="wipe" label="Delete the data in its volumes too"
           help="Otherwise a new service with this id gets them." />
@@ -82,15 +85,17 @@ export function Page({ parts, query }) {
   const service = state.data;
   const load = signal => definition(service, service.version, signal);
   const spec = useData(service ? `${id} ${service.version}` : null, { load, once: true, keep: true }).data;
-  if (service && tab === 'edit' && may.change(id)) return html`<${Edit} service=${service} from=${query.from} />`;
+  const source = useSource('service', id, { services: id });
+  if (service && tab === 'edit' && may.change(id)) return html`<${Edit} service=${service} source=${source} from=${query.from} />`;
   const tabs = service ? tabsOf(service, spec, tab) : [];
   const shown = tabs.find(one => one.id === tab) ?? tabs[0];
   return html`
     <${Heading} title=${parts[end - 1] ?? '/'} crumbs=${groupCrumbs(id)} status=${service?.status}>
       ${service?.serviceName && html`<a class="button" href=${links.site(service.serviceName)}>Open</a>`}
-      ${service && may.change(id) && html`<${Actions} service=${service} spec=${spec} />`}
+      ${service && may.change(id) && html`<${Actions} service=${service} spec=${spec} source=${source} />`}
     <//>
     <${Loaded} state=${state}>${() => html`
+      <${Source} of=${source} />
       <${Tabs} of=${tabs} current=${shown.id} />
       ${shown === tabs[0] && html`<${ServiceProblems} id=${id} />`}
       ${spec && html`<${shown.View} service=${service} spec=${spec} query=${query} />`}`}
