@@ -102,6 +102,15 @@ abstract class UiFolders extends UiPart {
         send("PATCH", "/secrets/v1/secret/default/store/API_KEY", "{'value':'2'}");
         ui.sees(BY_HAND);
         ui.inspect("source-secret");
+        ui.ask("Change");
+        assertThat(ui.page().locator("dialog .note").count())
+                .as("no file has its value")
+                .isZero();
+        ObjectNode encrypted = change(COMMIT, BUILD, List.of("secret store/API_KEY secrets.yaml"));
+        encrypted.withObject("/objects/0/notes").put("source", "sops");
+        record("live", "/store", encrypted);
+        send("PATCH", "/secrets/v1/secret/default/store/API_KEY", "{'value':'3'}");
+        ui.sees("undoes this change. To keep it, make it in its encrypted file.");
         ui.open("/ui/services/store");
         ui.field("Select /store/web").check();
         ui.click("Select all on this page");
@@ -119,6 +128,42 @@ abstract class UiFolders extends UiPart {
         } finally {
             ui.page().unrouteAll();
         }
+    }
+
+    @Test
+    @Order(5)
+    void podsPackagesAndVolumesShowTheirSources() {
+        send(
+                "POST",
+                "/v2/pods",
+                "{'id':'/store/pod','scaling':{'instances':0},'containers':[{'name':'a','exec':{'command':{'shell':'true'}},'resources':{'cpus':0.1,'mem':32}}]}");
+        send(
+                "POST",
+                "/v2/apps",
+                "{'id':'/store/db','cmd':'sleep 3600','cpus':0.1,'mem':32,'labels':{'DCOS_PACKAGE_NAME':'db','DCOS_PACKAGE_VERSION':'1'},"
+                        + "'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','named':{'name':'rows','size':8}}]}}");
+        slipway.awaitRunning("store/db", 1, SOON);
+        record(
+                "live",
+                "/store",
+                change(
+                        COMMIT,
+                        BUILD,
+                        List.of(
+                                "pod /store/pod pod.yaml",
+                                "package /store/db db.yaml",
+                                "volume /store/rows rows.yaml")));
+        ui.open("/ui/service/store/pod");
+        ui.sees("From pod.yaml in the folder live");
+        ui.open("/ui/service/store/db");
+        ui.sees("Its package /store/db is from db.yaml");
+        ui.ask("Scale");
+        ui.sees("of the folder live that updates the package undoes this change");
+        ui.open("/ui/packages");
+        ui.sees("From db.yaml in live");
+        ui.open("/ui/services/store");
+        ui.sees("From rows.yaml in live");
+        send("DELETE", "/v2/apps/store/db?force=true", "");
     }
 
     private void seesNoSource(String id) {

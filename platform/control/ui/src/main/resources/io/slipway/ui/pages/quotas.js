@@ -12,7 +12,7 @@ const WATCH = { watch: { services: '*', events: '*' } };
 const KINDS = [['guarantees', 'guarantee', 'guaranteed'], ['limits', 'limit', 'limit']];
 
 /** Without a `role` it asks for one. Amounts of other resources than those of the form are kept. */
-export function SetQuota({ role }) {
+export function SetQuota({ role, children }) {
   const amounts = (values, old, kind) => Object.fromEntries(Object.entries({ ...old, ...Object.fromEntries(
     Object.keys(RESOURCES).map(name => [name, values[`${kind} ${name}`]])) })
     .filter(([, value]) => value !== '').map(([name, value]) => [name, { value: Number(value) }]));
@@ -35,6 +35,7 @@ export function SetQuota({ role }) {
             value=${role?.quota[own][name]} />`))}
       </div>
       <${Input} type="checkbox" name="anyway" label="Also if the cluster cannot meet it now" />
+      ${children}
     <//>`;
 }
 

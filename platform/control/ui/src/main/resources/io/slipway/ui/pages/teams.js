@@ -192,7 +192,8 @@ function Names({ team }) {
     <//>`;
 }
 
-const Details = ({ team }) => html`
+const Details = ({ team, source }) => html`
+  <${Source} of=${source} />
   ${team.notes.map(note => html`<${Note} kind="wait">${note}<//>`)}
   <${Card}>
     <${Facts} of=${[
@@ -205,7 +206,8 @@ const Details = ({ team }) => html`
     ['Policy', team.policy.map(line => html`<div>${line}</div>`)],
   ]} />
   <//>
-  <${Card} title="Quota of the role ${team.name}" aside=${may.operate() && html`<${SetQuota} role=${team} />`}>
+  <${Card} title="Quota of the role ${team.name}"
+    aside=${may.operate() && html`<${SetQuota} role=${team}><${Undone} of=${source} /><//>`}>
     <${Facts} of=${Object.entries(RESOURCES).map(([name, label]) => [label, html`<${Use} role=${team} resource=${name} />`])} />
   <//>
   ${team.members && session.get().user && html`<${Members} team=${team} />`}
@@ -227,7 +229,7 @@ function Team({ name, onRemoved }) {
           <${AtStake} app=${`/${name}`} only=${row => row.recorded && /persistent|named/.test(row.kind)} />
         <//>`}
     <//>
-    <${Loaded} state=${state}>${team => html`<${Source} of=${source} /><${Details} team=${team} />`}<//>`;
+    <${Loaded} state=${state}>${team => html`<${Details} team=${team} source=${source} />`}<//>`;
 }
 
 /** What stays of the team that was just removed. The list takes it when it opens. */

@@ -64,11 +64,15 @@ export const ShortSource = ({ of: source }) => source && html`
     ${source.applied.commit && html`, <${Commit} of=${source.applied.commit} />`}<${ByHand} source=${source} />
   </small>`;
 
-/** Stands where the user changes an object. Of a package, an apply compares only the version and the `options`. */
-export const Undone = ({ of: source, options }) => source && html`
+/**
+ * Stands where the user changes an object. Of a package, an apply compares only the version and the `options`; of
+ * secrets, only the values from encrypted files.
+ */
+export const Undone = ({ of: source, options }) => source && (source.kind !== 'secret' || source.notes.source === 'sops') && html`
   <${Note} kind="wait">
     The next <code>slipway apply</code> of the folder <${FolderLink} of=${source.folder} />
-    ${source.kind === 'package' && !options && ' that updates the package'} undoes this change. To keep it, make it in <code>${source.file}</code>.
+    ${source.kind === 'package' && !options && ' that updates the package'} undoes this change. To keep it, make it in
+    ${' '}${source.kind === 'secret' ? 'its encrypted file' : html`<code>${source.file}</code>`}.
   <//>`;
 
 /** The same for the number of instances of several services. */
