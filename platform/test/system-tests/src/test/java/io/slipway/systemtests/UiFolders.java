@@ -97,6 +97,11 @@ abstract class UiFolders extends UiPart {
         ui.sees("From team.yaml");
         ui.ask("Change settings");
         ui.sees(UNDONE);
+    }
+
+    @Test
+    @Order(2)
+    void listsShowSourcesAndWarnOnlyOfWhatAnApplyUndoes() {
         ui.open("/ui/secrets?q=store");
         ui.sees("From secrets.yaml in live, 4f2a9c81d0");
         send("PATCH", "/secrets/v1/secret/default/store/API_KEY", "{'value':'2'}");
@@ -119,7 +124,7 @@ abstract class UiFolders extends UiPart {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void nothingIsShownWithoutARecordOrWhenTheMasterRefuses() {
         seesNoSource("/store/own");
         ui.page().route("**/slipway/v1/folders?*", route -> route.fulfill(new Route.FulfillOptions().setStatus(404)));
@@ -131,7 +136,7 @@ abstract class UiFolders extends UiPart {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void podsPackagesAndVolumesShowTheirSources() {
         send(
                 "POST",
@@ -176,7 +181,7 @@ abstract class UiFolders extends UiPart {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aFolderOfThousandsIsSearchedAndItsTextStaysText() {
         String text = MARKUP + " " + SCRIPTS;
         record(
@@ -204,7 +209,7 @@ abstract class UiFolders extends UiPart {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void foldersAreListedAndAPreviewIsRemoved() {
         ObjectNode preview = change(COMMIT, BUILD, List.of());
         preview.putObject("preview")
