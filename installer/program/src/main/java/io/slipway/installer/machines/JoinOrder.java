@@ -56,6 +56,7 @@ public record JoinOrder(
             Map<String, String> agentSettings,
             List<String> resolvers,
             Optional<Inventory.Docker> docker,
+            boolean buildah,
             Optional<Inventory.Names> names) {
         /** The token decides these. */
         private static final Set<String> FIXED = Set.of("attributes", "public");
@@ -76,6 +77,7 @@ public record JoinOrder(
                     settings,
                     inventory.resolvers(),
                     inventory.docker(),
+                    inventory.buildah(),
                     inventory.names());
         }
     }
@@ -111,6 +113,7 @@ public record JoinOrder(
                 Optional.empty(),
                 hosts.resolvers(),
                 hosts.docker(),
+                hosts.buildah(),
                 hosts.names(),
                 usual.network());
     }

@@ -163,7 +163,7 @@ abstract class UiFolders extends UiPart {
         ui.open("/ui/service/store/db");
         ui.sees("Its package /store/db is from db.yaml");
         ui.ask("Scale");
-        ui.sees("of the folder live that updates the package undoes this change");
+        ui.sees("of the folder live undoes this change");
         ui.open("/ui/packages");
         ui.sees("From db.yaml in live");
         ui.open("/ui/services/store");

@@ -65,7 +65,7 @@ record Applier(Terminal terminal, Cluster cluster, Kinds kinds, Records records)
                     .forEach(step -> step.differences()
                             .forEach(one -> cluster.warn(step.object()
                                     .placed(
-                                            "the cluster has another value than the file, so each run will find a change: "
+                                            "the cluster has another value than the file, " + "so each run will find a change: "
                                                     + one.shown(false).inWords(false)))));
         }
     }

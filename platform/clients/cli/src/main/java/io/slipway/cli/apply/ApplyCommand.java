@@ -128,7 +128,7 @@ public final class ApplyCommand extends ApiCommand {
                 preview ? Optional.of(PreviewTerms.of(source)) : Optional.empty(),
                 takeOver);
         boolean check =
-                !options.dryRun() || prune || source.of("compose").findAny().isPresent();
+                !options.dryRun() || prune || source.objects().stream().anyMatch(one -> one.kind().matches("compose|package"));
         Optional<Folders.Folder> earlier = releaser.patiently(() -> records.read(check));
         if (!options.dryRun() && new Unfinished(context(), client(), options).await(source, earlier)) {
             records.read(check);

@@ -144,7 +144,8 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
                 !hasIt
                         || (change.takeOver()
                                 && (key.path().isPresent() || other.id().group().isWithin(id.group()))),
-                key + " belongs to " + other.id() + "; remove it there, and apply this folder with --take-over");
+                key + " belongs to " + (isOfSameTeam(other) ? other.id() : "another folder")
+ + "; remove it there, and apply this folder with --take-over");
     }
 
     private static void require(int status, boolean valid, String otherwise) {

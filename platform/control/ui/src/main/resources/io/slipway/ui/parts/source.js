@@ -65,13 +65,12 @@ export const ShortSource = ({ of: source }) => source && html`
   </small>`;
 
 /**
- * Stands where the user changes an object. Of a package, an apply compares only the version and the `options`; of
- * secrets, only the values from encrypted files.
+ * Stands where the user changes an object. Of secrets, an apply compares only the values from encrypted files.
  */
-export const Undone = ({ of: source, options }) => source && (source.kind !== 'secret' || source.notes.source === 'sops') && html`
+export const Undone = ({ of: source }) => source && (source.kind !== 'secret' || source.notes.source === 'sops') && html`
   <${Note} kind="wait">
     The next <code>slipway apply</code> of the folder <${FolderLink} of=${source.folder} />
-    ${source.kind === 'package' && !options && ' that updates the package'} undoes this change. To keep it, make it in
+    ${' '}undoes this change. To keep it, make it in
     ${' '}${source.kind === 'secret' ? 'its encrypted file' : html`<code>${source.file}</code>`}.
   <//>`;
 
