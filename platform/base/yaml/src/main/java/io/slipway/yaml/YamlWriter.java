@@ -1,10 +1,11 @@
 package io.slipway.yaml;
 
+import java.math.BigDecimal;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
 
 /** Writes YAML for people. Text that looks like another type gets quotes. */
 public final class YamlWriter {
@@ -24,7 +25,10 @@ public final class YamlWriter {
         Representer quoting = new Representer(options) {
             @Override
             protected Node representScalar(Tag tag, String text, DumperOptions.ScalarStyle style) {
-                return super.representScalar(tag, text, RISKY.matcher(text).find() ? DumperOptions.ScalarStyle.DOUBLE_QUOTED : style);
+                return super.representScalar(
+                        tag,
+                        tag.equals(Tag.FLOAT) ? new BigDecimal(text).toPlainString() : text,
+                        RISKY.matcher(text).find() ? DumperOptions.ScalarStyle.DOUBLE_QUOTED : style);
             }
         };
         return new org.yaml.snakeyaml.Yaml(quoting, options).dump(value);

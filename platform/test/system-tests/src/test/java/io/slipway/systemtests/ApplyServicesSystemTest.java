@@ -29,7 +29,7 @@ class ApplyServicesSystemTest {
                 config:
                   connector.class: org.apache.kafka.connect.mirror.MirrorHeartbeatConnector
                   source.cluster.alias: here
-                  target.cluster.bootstrap.servers: $${endpoint:kafka/broker}
+                  target.cluster.bootstrap.servers: ${endpoint:kafka/broker:addresses}
                   emit.heartbeats.interval.seconds: 60
             users:
               /db/reports: {read: [shop]}
@@ -60,8 +60,8 @@ class ApplyServicesSystemTest {
 
             shell.run("sed -i 's/partitions: 2/partitions: 1/' data/folder.yaml");
             assertThat(shell.run(2, APPLY)).contains("cannot remove any");
-            shell.run(
-                    "sed -i 's/partitions: 1/partitions: 3/; s/read:/write:/; s/: 60/: 30/; /kafka.old/d' data/folder.yaml");
+            shell.run("sed -i 's/partitions: 1/partitions: 3/; s/read:/write:/;"
+                    + " s/: 60/: 30/; /kafka.old/d' data/folder.yaml");
             assertThat(shell.run(APPLY + "--prune"))
                     .contains("partitions: 2 -> 3", "3 changed", "--prune --wipe removes it");
             assertThat(cluster.json("/v2/tasks").findValuesAsText("id")).containsExactlyInAnyOrderElementsOf(tasks);
@@ -75,7 +75,7 @@ class ApplyServicesSystemTest {
 
             shell.run("slipway export all && slipway apply all --dry-run");
             assertThat(shell.run("cat all/*.yaml"))
-                    .contains("/db/reports", "/connect/beats", "$${endpoint:kafka/broker}")
+                    .contains("/db/reports", "/connect/beats", "${endpoint:kafka/broker:addresses}")
                     .doesNotContain("/kafka/old");
             assertThat(shell.run("slipway service kafka topic consume orders")).contains("kept");
             shell.run("slipway service db shell -- -c 'SELECT * FROM kept'");

@@ -64,9 +64,9 @@ record Applier(Terminal terminal, Cluster cluster, Kinds kinds, Records records)
             compare(kind, wave)
                     .forEach(step -> step.differences()
                             .forEach(one -> cluster.warn(step.object()
-                                    .placed(
-                                            "the cluster has another value than the file, " + "so each run will find a change: "
-                                                    + one.shown(false).inWords(false)))));
+                                    .placed("the cluster has another value than the file, "
+                                            + "so each run will find a change: "
+                                            + one.shown(false).inWords(false)))));
         }
     }
 

@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExit codes: 0 applied, or no difference; 1 failed; 2 a file has errors, and nothing was changed; 3 not"
-                    + " live in time; 4 a release was rolled back; 5 waits for a person (--until-hold); 6 a dry run has found"
+                    + " live in time; 4 a release was rolled back; 5 waits for a person (--until-hold);"
+                    + " 6 a dry run has found"
                     + " differences; 7 they do not fit; 8 the reviewed plan is out of date.",
             "%nOne file names the folder, with a line such as 'folder: {name: store, path: /shop}'. 'slipway export'"
                     + " writes a folder from a cluster.",
@@ -127,8 +128,9 @@ public final class ApplyCommand extends ApiCommand {
                 build,
                 preview ? Optional.of(PreviewTerms.of(source)) : Optional.empty(),
                 takeOver);
-        boolean check =
-                !options.dryRun() || prune || source.objects().stream().anyMatch(one -> one.kind().matches("compose|package"));
+        boolean check = !options.dryRun()
+                || prune
+                || source.objects().stream().anyMatch(one -> one.kind().matches("compose|package"));
         Optional<Folders.Folder> earlier = releaser.patiently(() -> records.read(check));
         if (!options.dryRun() && new Unfinished(context(), client(), options).await(source, earlier)) {
             records.read(check);

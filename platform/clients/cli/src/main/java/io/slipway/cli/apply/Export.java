@@ -147,10 +147,8 @@ record Export(Context context, SlipwayClient client, Cluster cluster, Source sou
                     .map(share -> share.get("path").text(""))
                     .filter(this::isExported)
                     .distinct()
-                    .forEach(
-                            path -> cluster.warn(
-                                    path
-                                            + " is shared with other teams; unless it has 'shareWith', repeat 'slipway network share' on another cluster"));
+                    .forEach(path -> cluster.warn(path + " is shared with other teams; unless it has 'shareWith',"
+                            + " repeat 'slipway network share' on another cluster"));
         } catch (ClientException e) {
             if (e.status() / 100 != 4) { // masters of 0.2.0 have no shares
                 throw e;

@@ -20,8 +20,8 @@ record PreviewTerms(Json json) {
     /** Throws a usage error if the folder has no such field. */
     static PreviewTerms of(Source source) {
         if (!source.head().get("preview").isObject()) {
-            throw CommandException.usage(
-                    "--preview needs limits in the field 'folder', such as 'preview: {expires: 3d, cpus: 1, mem: 1Gi}'.");
+            throw CommandException.usage("--preview needs limits in the field 'folder',"
+                    + " such as 'preview: {expires: 3d, cpus: 1, mem: 1Gi}'.");
         }
         return new PreviewTerms(Defaults.added(source.head().get("preview"), "FolderPreview"));
     }

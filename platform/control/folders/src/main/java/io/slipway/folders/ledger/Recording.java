@@ -62,7 +62,8 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
                 folder.preview().isPresent() == change.preview().isPresent(),
                 id
                         + (change.preview().isPresent()
-                                ? " is no preview and cannot become one, because its data would be deleted;" + " choose another path"
+                                ? " is no preview and cannot become one, because its data would be deleted;"
+                                        + " choose another path"
                                 : " is a preview, and ends with its data; add --preview, or choose another path")));
         return change.preview().map(terms -> {
             require(
@@ -145,7 +146,7 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
                         || (change.takeOver()
                                 && (key.path().isPresent() || other.id().group().isWithin(id.group()))),
                 key + " belongs to " + (isOfSameTeam(other) ? other.id() : "another folder")
- + "; remove it there, and apply this folder with --take-over");
+                        + "; remove it there, and apply this folder with --take-over");
     }
 
     private static void require(int status, boolean valid, String otherwise) {

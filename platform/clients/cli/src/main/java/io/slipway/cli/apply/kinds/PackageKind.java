@@ -111,8 +111,13 @@ final class PackageKind extends ObjectKind {
     Step plan(Declared object) {
         Step step = super.plan(object);
         List<String> apps = cluster.appsAt(object.id());
-        if (step.action() == Step.Action.NONE && cluster.recorded(object.key()).filter(item -> item.state().equals("changed")).isPresent()) {
-            step = step.with(Step.Action.UPDATE).noting(List.of("it was changed by hand, and gets the package's definition again; nodes with data stay"));
+        if (step.action() == Step.Action.NONE
+                && cluster.recorded(object.key())
+                        .filter(item -> item.state().equals("changed"))
+                        .isPresent()) {
+            step = step.with(Step.Action.UPDATE)
+                    .noting(List.of(
+                            "it was changed by hand, and gets the package's definition again; nodes with data stay"));
         }
         if (step.action() == Step.Action.NONE) {
             noteKept(object, step.before());

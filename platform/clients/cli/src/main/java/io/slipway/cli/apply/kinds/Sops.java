@@ -1,9 +1,9 @@
 package io.slipway.cli.apply.kinds;
 
-import io.slipway.runtime.loop.Blocking;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.loop.Blocking;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -65,7 +65,8 @@ public final class Sops {
         try {
             Process process = builder.start();
             CompletableFuture<String> errors = CompletableFuture.supplyAsync(
-                    () -> process.errorReader(StandardCharsets.UTF_8).lines().collect(Collectors.joining(" ")), Blocking.THREADS);
+                    () -> process.errorReader(StandardCharsets.UTF_8).lines().collect(Collectors.joining(" ")),
+                    Blocking.THREADS);
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             }

@@ -48,9 +48,9 @@ final class TopicKind extends PartKind {
         for (String setting : List.of("retention.ms", "retention.bytes", "cleanup.policy")) {
             if (isSet(present.at(CONFIG, setting))
                     && object.json().at(CONFIG, setting).isMissing()) {
-                throw object.wrong(
-                        "it has " + setting + "=" + present.at(CONFIG, setting).text("")
-                                + ", and the broker's default may delete records; write the value that you want in 'config'");
+                throw object.wrong("it has " + setting + "="
+                        + present.at(CONFIG, setting).text("") + ", and the broker's default may delete records;"
+                        + " write the value that you want in 'config'");
             }
         }
         return only(object.json(), CONFIG)

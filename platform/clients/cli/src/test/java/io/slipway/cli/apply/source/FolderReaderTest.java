@@ -32,13 +32,16 @@ class FolderReaderTest {
     void readsEachKindOfFileAndPassesOverOnlyThoseThatAreNamed() throws IOException {
         write(
                 "folder.yaml",
-                "\uFEFFfolder: {name: store, path: /shop, ignore: [docs]}\r\nsecrets:\r\n  /shop/key: {generate: true}\r\n");
+                "\uFEFFfolder: {name: store, path: /shop, ignore: [docs]}\r\n"
+                        + "secrets:\r\n  /shop/key: {generate: true}\r\n");
         write(
                 "data/parts.yml",
-                "packages:\n  shop/db: {package: x, version: 1.10}\nvolumes:\n  /shop/files:\ncompose:\n  /shop/wiki: {files: [../wiki]}\n");
+                "packages:\n  shop/db: {package: x, version: 1.10}\nvolumes:\n  /shop/files:\n"
+                        + "compose:\n  /shop/wiki: {files: [../wiki]}\n");
         write(
                 "web.json",
-                "{\"id\": \"/shop/web\", \"cmd\": \"x\", \"mem\": ${mem}, \"files\": [{\"path\": \"b\", \"from\": \"board.json\"}]}");
+                "{\"id\": \"/shop/web\", \"cmd\": \"x\", \"mem\": ${mem},"
+                        + " \"files\": [{\"path\": \"b\", \"from\": \"board.json\"}]}");
         write("group.yaml", "id: /shop/g\napps: [{id: a, cmd: x}]\npods: [{id: p, containers: [{name: c}]}]\n");
         write("job.yaml", "id: shop.j\nrun: {cmd: x}\n");
         for (String other : List.of("board.json", "prod.json", "docs/a.json", "wiki/package.json", ".github/ci.yaml")) {
