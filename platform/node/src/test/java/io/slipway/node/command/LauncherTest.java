@@ -24,7 +24,18 @@ import picocli.CommandLine;
 class LauncherTest {
     /** The commands that need more than the client's jars. */
     private static final Set<String> LARGER = Set.of(
-            "up", "master", "agent", "config", "restore", "install", "bundle", "diagnose", "validate", "completion");
+            "up",
+            "master",
+            "agent",
+            "config",
+            "restore",
+            "install",
+            "bundle",
+            "diagnose",
+            "apply",
+            "export",
+            "validate",
+            "completion");
 
     @TempDir
     Path folder;

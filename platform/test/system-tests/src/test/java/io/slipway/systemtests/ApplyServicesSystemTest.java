@@ -25,19 +25,21 @@ class ApplyServicesSystemTest {
             cat >data/folder.yaml <<'END'
             folder: {name: data}
             connectors:
-              /connect/beats:
+              /connect/hosts:
                 config:
-                  connector.class: org.apache.kafka.connect.mirror.MirrorHeartbeatConnector
-                  source.cluster.alias: here
-                  target.cluster.bootstrap.servers: ${endpoint:kafka/broker:addresses}
-                  emit.heartbeats.interval.seconds: 60
+                  connector.class: FileStreamSource
+                  file: /etc/hosts
+                  topic: orders
+                  batch.size: 60
             users:
               /db/reports: {read: [shop]}
             topics:
               /kafka/orders: {partitions: 2, config: {retention.ms: 86400000}}
               /kafka/old:
             packages:
-              /connect: {package: kafka-connect}
+              /connect:
+                package: kafka-connect
+                options: {plugins: [{name: file, maven: "org.apache.kafka:connect-file:4.3.1"}]}
               /kafka: {package: kafka}
               /db:
                 package: postgresql
@@ -75,7 +77,7 @@ class ApplyServicesSystemTest {
 
             shell.run("slipway export all && slipway apply all --dry-run");
             assertThat(shell.run("cat all/*.yaml"))
-                    .contains("/db/reports", "/connect/beats", "${endpoint:kafka/broker:addresses}")
+                    .contains("/db/reports", "/connect/hosts", "FileStreamSource")
                     .doesNotContain("/kafka/old");
             assertThat(shell.run("slipway service kafka topic consume orders")).contains("kept");
             shell.run("slipway service db shell -- -c 'SELECT * FROM kept'");

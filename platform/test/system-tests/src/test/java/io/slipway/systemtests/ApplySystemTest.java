@@ -100,7 +100,21 @@ class ApplySystemTest {
             changesNothingAfterAnError(cluster, shell);
             goesOnAfterAKill(shell);
             prunesOnlyItsOwn(shell);
+            deployNamesOrphans(shell);
         }
+    }
+
+    private static void deployNamesOrphans(TypedCommands shell) {
+        shell.run("""
+                printf 'id: /shop/g\\napps: [{id: worker, cmd: x, instances: 0}]\\n' >group.yaml
+                slipway deploy -f group.yaml
+                sed -i s/worker/consumer/ group.yaml
+                """);
+        assertThat(shell.run("slipway deploy -f group.yaml --dry-run")).contains("/shop/g/worker is not in the file");
+        shell.run("slipway deploy -f group.yaml --dry-run --remove-orphans; slipway app show /shop/g/worker");
+        assertThat(shell.run("slipway deploy -f group.yaml --remove-orphans 2>/dev/null; slipway app list"))
+                .contains("/shop/g/consumer", "/shop/web")
+                .doesNotContain("/shop/g/worker");
     }
 
     private static void restartsForASecret(Slipway cluster, TypedCommands shell) {

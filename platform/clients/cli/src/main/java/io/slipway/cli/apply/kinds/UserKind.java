@@ -67,8 +67,12 @@ final class UserKind extends PartKind {
             throw object.wrong("expected a name of up to 64 letters, digits, dots, dashes and underscores, not admin");
         }
         Json file = object.json();
-        boolean reads = packageAt(service(object.id())).equals("kafka") && isSet(file.get("read"));
-        Json access = reads && !isSet(file.get("groups")) ? file.with("groups", Json.texts(List.of(name + "*"))) : file;
+        Json access = file;
+        if (packageAt(service(object.id())).equals("postgresql")) { // who may write may also read
+            access = file.with("read", sorted(texts(only(file, "read", "write")).toList()));
+        } else if (isSet(file.get("read")) && !isSet(file.get("groups"))) {
+            access = file.with("groups", Json.texts(List.of(name + "*")));
+        }
         return hidden.wanted(object, form(access, file.get("producerRate"), file.get("consumerRate")));
     }
 
