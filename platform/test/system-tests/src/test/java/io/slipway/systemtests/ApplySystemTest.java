@@ -123,6 +123,11 @@ class ApplySystemTest {
         assertThat(shell.run(6, APPLY + "--dry-run --show-env --json"))
                 .contains("/shop/web")
                 .doesNotContain("-value");
+        shell.run(6, APPLY + "--dry-run --save-plan plan");
+        shell.run("cp team/values.yaml reviewed; sops set team/values.yaml '[\"api\"]' '\"unreviewed\"'");
+        assertThat(shell.run(8, APPLY + "--plan plan")).contains("secret shop/api has another description");
+        shell.run("mv reviewed team/values.yaml; printf second-value | slipway secret create shop/api --replace");
+        assertThat(shell.run(6, APPLY + "--dry-run")).contains("not rolled out yet, restarts /shop/web");
         shell.run(APPLY);
         shell.await("slipway app log /shop/web", "has second-value");
         assertThat(tasks(cluster)).contains(db);

@@ -21,7 +21,7 @@ record Plan(
         List<Leftover> leftovers,
         Optional<Capacity.Forecast> forecast) {
     boolean differs() {
-        return steps.stream().anyMatch(step -> step.action().changes())
+        return steps.stream().anyMatch(step -> step.action() != Step.Action.NONE)
                 || !removals().isEmpty();
     }
 

@@ -55,8 +55,11 @@ record PlanReport(Plan plan, boolean showsEnv) {
                 .count();
         return count(Step.Action.CREATE) + (done ? " created, " : " to create, ") + count(Step.Action.UPDATE)
                 + (done ? " changed, " : " to change, ") + plan.removals().size()
-                + (done ? " removed, " : " to remove, ") + (count(Step.Action.NONE) + count(Step.Action.WAIT) - unknown)
-                + " unchanged" + (unknown == 0 ? "" : ", " + unknown + " not compared");
+                + (done ? " removed, " : " to remove, ") + (count(Step.Action.NONE) - unknown) + " unchanged"
+                + (count(Step.Action.WAIT) == 0
+                        ? ""
+                        : ", " + count(Step.Action.WAIT) + (done ? " rolled out" : " to roll out"))
+                + (unknown == 0 ? "" : ", " + unknown + " not compared");
     }
 
     private long count(Step.Action action) {

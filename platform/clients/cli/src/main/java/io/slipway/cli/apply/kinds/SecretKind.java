@@ -6,9 +6,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Folders;
 import io.slipway.client.Secret;
 import io.slipway.client.json.Json;
-import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.id.Ids;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,14 +104,7 @@ final class SecretKind extends ObjectKind {
     }
 
     private String state(Declared object) {
-        String content = cluster.once("file " + file(object), () -> {
-            try {
-                return Sha256.of(file(object));
-            } catch (IOException e) {
-                throw object.wrong("cannot read " + file(object) + ": " + e);
-            }
-        });
-        return Declared.digest(content + object.digest() + cluster.version(object.id()));
+        return Declared.digest(object.digest() + cluster.version(object.id()));
     }
 
     private String decrypted(Declared object) {

@@ -1,6 +1,7 @@
 package io.slipway.cli.apply.kinds;
 
 import io.slipway.cli.apply.source.Declared;
+import io.slipway.cli.apply.source.Source;
 import io.slipway.cli.apply.source.SourceFile;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.definition.Member;
@@ -22,12 +23,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Apps and pods. The cluster compares them, by the same decision that a release makes. */
 final class WorkloadKind extends ObjectKind {
     private static final String JOBS = "releaseJobs";
+    private static final Pattern NO_DEPENDENCY = Pattern.compile(" depends on (\\S+), which does not exist");
     private static final int COMPARED_AT_ONCE = 1000;
     private static final int RELEASED_AT_ONCE = 50;
     private static final ReleasePolicy PLAIN =
@@ -131,7 +135,7 @@ final class WorkloadKind extends ObjectKind {
     private boolean compare(List<Declared> batch, List<Step> steps, List<String> errors) {
         try {
             ReleasePlan plan = cluster.releaser.preview(members(batch), PLAIN, cluster.apps());
-            plan.warnings().forEach(cluster::warn);
+            plan.warnings().stream().filter(text -> !isResolved(text)).forEach(cluster::warn);
             Map<String, ReleasePlan.AppChange> changes = new HashMap<>();
             plan.changes().forEach(change -> changes.put(change.id(), change));
             batch.forEach(one -> steps.add(step(one, Objects.requireNonNull(changes.get(one.id()), one.id()))));
@@ -158,6 +162,15 @@ final class WorkloadKind extends ObjectKind {
             }
             return first && second && e.status() == 413;
         }
+    }
+
+    /** Whether a warning is about a dependency that the folder brings. */
+    private boolean isResolved(String warning) {
+        Matcher missing = NO_DEPENDENCY.matcher(warning);
+        return missing.find()
+                && cluster.source.objects().stream()
+                        .anyMatch(one -> Source.isWithin(one.id(), missing.group(1))
+                                || Source.isWithin(missing.group(1), one.id()));
     }
 
     /** What a team or a policy of the same folder may permit is checked again when those are applied. */

@@ -12,12 +12,16 @@ import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
 import io.slipway.compose.file.Project;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
 import io.slipway.yaml.Yaml;
 import io.slipway.yaml.YamlJson;
 import io.slipway.yaml.YamlReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -185,20 +189,63 @@ final class OneFile {
             byId.forEach((id, json) -> {
                 Declared one =
                         new Declared(section.kind(), section.id(id), json, file, "/" + section.field() + "/" + id);
-                add(one, id);
-                json.get("files").texts().stream().map(one::beside).forEach(this::nameProject);
+                add(withContent(one), id);
             });
         }
     }
 
-    /** A Compose project in a folder of its own has all files there. */
-    private void nameProject(Path given) {
-        Path folder = Files.isDirectory(given) ? given : given.resolveSibling("");
-        if (path.toAbsolutePath().normalize().startsWith(folder.toAbsolutePath().normalize())) {
-            named.addAll(Files.isDirectory(given) ? Project.filesIn(given) : List.of(given));
-        } else {
-            named.add(folder);
+    /** Adds a hash of the files that it names, so that its digest changes with them. */
+    private Declared withContent(Declared one) {
+        List<Path> inputs = new ArrayList<>();
+        one.json().get("files").texts().forEach(given -> inputs.addAll(project(one.beside(given))));
+        named.addAll(inputs);
+        Stream.concat(one.json().get("sops").text().stream(), one.json().get("envFiles").texts().stream())
+                .map(one::beside)
+                .forEach(inputs::add);
+        if (inputs.isEmpty()) {
+            return one;
         }
+        StringBuilder all = new StringBuilder();
+        for (Path input : inputs) {
+            try (Stream<Path> files = Files.walk(input)) {
+                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                    all.append(content(file));
+                }
+            } catch (IOException | UncheckedIOException e) {
+                errors.add(
+                        one.placed(Files.exists(input) ? "cannot read " + input + ": " + e : "there is no " + input));
+            }
+        }
+        return new Declared(
+                one.kind(),
+                one.id(),
+                one.json().with("content", Declared.digest(all.toString())),
+                one.file(),
+                one.at());
+    }
+
+    /** With the values of the variables that a Compose file may have. */
+    private String content(Path file) throws IOException {
+        String text =
+                file.toString().matches("(?is).*\\.ya?ml") ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        List<String> found = values.keySet().stream()
+                .filter(variable -> text.contains("$" + variable) || text.contains("${" + variable))
+                .sorted()
+                .toList();
+        used.addAll(found);
+        return Sha256.of(file) + found.stream().map(values::get).toList();
+    }
+
+    /** A Compose project in a folder of its own has all files there. */
+    private List<Path> project(Path given) {
+        Path folder = Files.isDirectory(given) ? given : given.resolveSibling("");
+        if (Files.exists(given)
+                && !path.toAbsolutePath()
+                        .normalize()
+                        .startsWith(folder.toAbsolutePath().normalize())) {
+            return List.of(folder);
+        }
+        return Files.isDirectory(given) ? Project.filesIn(given) : List.of(given);
     }
 
     private void definition(Definition written) {
