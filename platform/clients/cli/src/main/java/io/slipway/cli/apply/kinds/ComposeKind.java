@@ -137,7 +137,8 @@ final class ComposeKind extends ObjectKind {
             Releaser.jobs(project.definition().json())
                     .forEach(job -> notes.add("runs the job " + job.get("id").text("")));
         }
-        Step step = compared(object).noting(notes);
+        Step step = compared(object, same || project.builds().isEmpty() ? Json.MISSING : Json.of(state(object)))
+                .noting(notes);
         if (step.action() != Step.Action.NONE || !step.notes().isEmpty()) {
             return step.action().changes() ? step : step.with(Step.Action.UPDATE);
         }
@@ -145,8 +146,8 @@ final class ComposeKind extends ObjectKind {
         return step;
     }
 
-    /** Its services are the fields of one object. */
-    private Step compared(Declared object) {
+    /** Its services are the fields of one object. So is a hash of what is built, for which a reviewed plan holds. */
+    private Step compared(Declared object, Json sources) {
         Map<String, Json> apps = byName(Releaser.members(wanted(object, Json.MISSING)), "id", app -> app);
         Map<String, Json> before = new TreeMap<>();
         Map<String, Json> after = new TreeMap<>();
@@ -165,7 +166,7 @@ final class ComposeKind extends ObjectKind {
         return Step.between(
                         object,
                         services(object.id()).isEmpty() ? Json.MISSING : Json.object(before),
-                        Json.object(after))
+                        Json.object(after).with("(sources)", sources))
                 .restarting(restarts)
                 .noting(notes);
     }

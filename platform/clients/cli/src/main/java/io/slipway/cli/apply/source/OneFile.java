@@ -207,7 +207,7 @@ final class OneFile {
         }
         StringBuilder all = new StringBuilder();
         for (Path input : inputs) {
-            try (Stream<Path> files = Files.walk(input)) {
+            try (Stream<Path> files = Files.walk(input, 1)) { // deeper folders may hold the data of mounts
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     all.append(content(file));
                 }
