@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Creates join tokens and decides which agents are admitted with them. Except {@link #refusal}, all calls fail with
+ * Creates join tokens and decides which agents are admitted with them. All futures fail with
  * {@link io.slipway.replication.NotLeadingException} on a follower. Thread-safe.
  *
  * <p>A token is valid for one agent: the first one that uses it, whose key is stored. The same agent with the same key
@@ -156,6 +156,11 @@ public final class Admission {
     /** The agents that joined with reusable tokens, by name. */
     CompletableFuture<List<Machine>> machines() {
         return shell.submit((book, now) -> Decision.reply(book.machines()));
+    }
+
+    /** Whether the agent with this name joined with a reusable token. Works on followers too, and does not block. */
+    public boolean isMachine(String name) {
+        return shared.machine(name).isPresent();
     }
 
     /** What an agent is bound to; empty unless it is a {@link Machine}. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,8 +50,8 @@ final class AdmissionState implements Core<AdmissionRecord> {
     /** The revoked agents with the key that each was admitted with since; empty if it was not. For all threads. */
     private volatile Map<String, String> validKeys = Map.of();
 
-    /** The admitted agents that used a reusable token, by name. */
-    private final TreeMap<String, Machine> machines = new TreeMap<>();
+    /** The admitted agents that used a reusable token, by name. For all threads. */
+    private final Map<String, Machine> machines = new ConcurrentSkipListMap<>();
 
     private Instant latest = Instant.EPOCH;
 

@@ -175,6 +175,7 @@ class MachinesTest {
         cluster.put("old", UNREACHABLE);
 
         assertThat(after(9)).containsExactly("a1");
+        assertThat(List.of("a1", "old")).filteredOn(admission::isMachine).containsExactly("a1");
         assertThat(after(2)).isEmpty();
         assertThat(cluster.agents).containsOnlyKeys("installed", "master", "old");
         assertThat(admit(token, "a1", "key-1")).contains("was revoked");
@@ -219,7 +220,7 @@ class MachinesTest {
 
         cluster.agents.remove("a1");
         cluster.stranded.add("a1");
-        assertThat(after(600)).as("after the masters' gone-after").containsExactly("a1");
+        assertThat(after(600)).as("after a removal through the Mesos API").containsExactly("a1");
 
         cluster.stranded.clear();
         assertThat(after(1)).isEmpty();

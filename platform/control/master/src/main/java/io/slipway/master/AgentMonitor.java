@@ -2,6 +2,7 @@ package io.slipway.master;
 
 import io.slipway.master.agents.Agent;
 import io.slipway.master.agents.UnreachablePolicy;
+import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.tasks.Task;
 import io.slipway.mesosapi.AgentId;
@@ -25,8 +26,9 @@ import org.slf4j.LoggerFactory;
  * <p>Reachable to unreachable: the agent did not answer for {@link MasterConfig#silenceMax}, or did not reregister with
  * a new master within {@link MasterConfig#reregisterTimeout}, and {@link UnreachablePolicy} allows it. Its tasks are
  * unreachable until it returns. Unreachable to gone: it was unreachable for {@link MasterConfig#goneAfter} during one
- * leadership, an operator marked it, or another agent has its address. Its tasks are gone. If it returns nevertheless,
- * its registration is refused; it kills the tasks and registers as a new agent.
+ * leadership and is no machine of {@link AgentTrust}, an operator marked it, or another agent has its address. Its
+ * tasks are gone. If it returns nevertheless, its registration is refused; it kills the tasks and registers as a new
+ * agent.
  */
 final class AgentMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(AgentMonitor.class);
@@ -160,10 +162,16 @@ final class AgentMonitor {
         unreachableSince.keySet().retainAll(state.registry.unreachable().keySet());
         for (AgentId id : List.copyOf(state.registry.unreachable().keySet())) {
             long since = unreachableSince.computeIfAbsent(id, unused -> moment.nanos());
-            if (moment.nanos() - since >= state.config.goneAfter().toNanos()) {
+            if (moment.nanos() - since >= state.config.goneAfter().toNanos() && !isMachine(id)) {
                 remove(id, "Agent " + id + " was unreachable for " + state.config.goneAfter(), moment);
             }
         }
+    }
+
+    /** Its token decides when such an agent is removed: never with data, and together with its certificate. */
+    private boolean isMachine(AgentId id) {
+        Registry.Unreachable agent = state.registry.unreachable().get(id);
+        return agent != null && state.trust.isMachine().test(agent.info().hostname());
     }
 
     /** Removes an agent permanently, with its tasks. */

@@ -86,6 +86,7 @@ public final class Master implements MasterAccess, AutoCloseable {
     private final EventLog events;
     private final Function<String, Optional<String>> secrets;
     private final LaunchGuard guard;
+    private final AgentTrust trust;
     private final Gauges gauges;
     private final AgentUrls agentUrls = new AgentUrls();
     private final Connections connections = new Connections();
@@ -110,7 +111,9 @@ public final class Master implements MasterAccess, AutoCloseable {
             ComponentContext context,
             ReplicatedLog log,
             Function<String, Optional<String>> secrets,
-            LaunchGuard guard) {
+            LaunchGuard guard,
+            AgentTrust trust) {
+        this.trust = trust;
         this.secrets = secrets;
         this.guard = guard;
         this.config = config;
@@ -145,7 +148,18 @@ public final class Master implements MasterAccess, AutoCloseable {
             ReplicatedLog log,
             Function<String, Optional<String>> secrets,
             LaunchGuard guard) {
-        return new Master(config, context, log, secrets, guard);
+        return start(config, context, log, secrets, guard, AgentTrust.SHARED);
+    }
+
+    /** As the others, for agents that may have certificates. */
+    public static Master start(
+            MasterConfig config,
+            ComponentContext context,
+            ReplicatedLog log,
+            Function<String, Optional<String>> secrets,
+            LaunchGuard guard,
+            AgentTrust trust) {
+        return new Master(config, context, log, secrets, guard, trust);
     }
 
     private void release(Effect effect) {
@@ -455,6 +469,9 @@ public final class Master implements MasterAccess, AutoCloseable {
         tickedNanos = loop.clock().nanoTime();
         intake.closeBroken();
         decide((present, moment) -> {
+            if (shell.formatLevel() >= LaunchSeals.FORMAT_LEVEL) {
+                present.beginSealing(ids);
+            }
             present.tick(moment);
             agentHosts = present.agentHosts();
             publicHosts = present.publicHosts();
@@ -497,7 +514,7 @@ public final class Master implements MasterAccess, AutoCloseable {
                     registry.frameworks().size());
             events.log("leader-elected", "component", LOG_NAME, "master", masterId, "host", config.hostname());
             Moment begin = new Moment(loop.clock().now(), loop.clock().nanoTime());
-            core = new MasterCore(config, metrics, registry, secrets, guard, masterId, begin);
+            core = new MasterCore(config, metrics, registry, secrets, guard, trust, masterId, begin);
             tickedNanos = begin.nanos();
             leads = true;
             ticks = loop.every(TICK, Master.this::tick);

@@ -28,6 +28,7 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import java.util.Collections;
 import java.util.HashMap;
@@ -63,9 +64,10 @@ final class MasterCore {
             Registry registry,
             Function<String, Optional<String>> secrets,
             LaunchGuard guard,
+            AgentTrust trust,
             String masterId,
             Moment begin) {
-        this.state = new State(config, metrics, registry, secrets, guard, masterId, begin);
+        this.state = new State(config, metrics, registry, secrets, guard, trust, masterId, begin);
         TaskFlow taskFlow = new TaskFlow(state);
         this.offering = new Offering(state, taskFlow);
         this.priorities = new Priorities(state, offering);
@@ -110,13 +112,20 @@ final class MasterCore {
     Optional<Boolean> runs(String hostname, TaskId id) {
         boolean runs = state.agents.registered().stream()
                 .filter(agent -> agent.info().hostname().equals(hostname))
-                .flatMap(agent -> state.tasks.on(agent.id()).stream())
-                .anyMatch(task -> task.id().equals(id) && !task.state().terminal());
+                .anyMatch(agent -> state.tasks.on(agent.id()).stream()
+                        .anyMatch(task -> task.id().equals(id)
+                                && !task.state().terminal()
+                                && state.seals.isGenuine(agent, task)));
         boolean awaited = Stream.concat(
                         state.agents.awaited().values().stream(),
                         state.registry.unreachable().values().stream().map(Registry.Unreachable::info))
                 .anyMatch(info -> info.hostname().equals(hostname));
         return runs || !awaited ? Optional.of(runs) : Optional.empty();
+    }
+
+    /** See {@link LaunchSeals#begin}. */
+    void beginSealing(Ids ids) {
+        state.seals.begin(ids);
     }
 
     boolean teardown(FrameworkId id, Moment moment) {
@@ -191,6 +200,7 @@ final class MasterCore {
         offering.reservations().tick();
         offering.expire(moment);
         state.rounds.tidy();
+        state.seals.tick();
         priorities.tick(moment);
         offering.recallLoans(moment);
     }

@@ -79,6 +79,8 @@ final class State {
     final Function<String, Optional<String>> secrets;
 
     final LaunchGuard guard;
+    final AgentTrust trust;
+    final LaunchSeals seals = new LaunchSeals(this);
     final Outbox out = new Outbox();
     final Map<TaskState, Long> tasksEnded = new EnumMap<>(TaskState.class);
     private long offersMade;
@@ -92,10 +94,12 @@ final class State {
             Registry registry,
             Function<String, Optional<String>> secrets,
             LaunchGuard guard,
+            AgentTrust trust,
             String masterId,
             Moment begin) {
         this.secrets = secrets;
         this.guard = guard;
+        this.trust = trust;
         this.config = config;
         this.metrics = metrics;
         this.registry = registry;

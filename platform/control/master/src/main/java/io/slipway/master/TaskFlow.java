@@ -188,7 +188,8 @@ final class TaskFlow {
         state.out.send(framework, new Event.Update(error));
     }
 
-    private void launch(Framework framework, Agent agent, TaskInfo task, Map<String, Resources> left) {
+    private void launch(Framework framework, Agent agent, TaskInfo given, Map<String, Resources> left) {
+        TaskInfo task = state.seals.sealed(agent, framework.id(), given);
         left.computeIfPresent(task.role(), (role, free) -> free.minus(task.resources()));
         state.tasks.put(Task.staging(framework.id(), task));
         state.metrics.count("master.tasks.launched");
@@ -211,8 +212,11 @@ final class TaskFlow {
     /** Sends an agent the secrets for a task that it starts. It only gets the secrets of its own tasks. */
     void sendSecrets(Agent agent, FromAgent.AskSecrets ask) {
         Task task = state.tasks.find(ask.frameworkId(), ask.taskId());
-        if (task == null || !task.agentId().equals(agent.id())) {
-            LOG.warn("refusing agent {} the secrets of task {}, which is not its task", agent, ask.taskId());
+        if (task == null || !task.agentId().equals(agent.id()) || !state.seals.isGenuine(agent, task)) {
+            LOG.warn(
+                    "refusing agent {} the secrets of task {}, which no master has launched there",
+                    agent,
+                    ask.taskId());
             state.metrics.count("master.agents.messages.ignored");
             return;
         }

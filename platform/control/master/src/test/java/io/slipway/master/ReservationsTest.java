@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dynamic reservations, volumes and claims. */
 class ReservationsTest {
@@ -140,6 +142,27 @@ class ReservationsTest {
         bench.pass(Duration.ofMinutes(2));
         assertThat(forgets()).isTrue();
         assertThat(forgets()).as("it is gone").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void goneAfterTakesTheVolumesOfOtherAgentsButNotOfMachines(boolean machine) {
+        bench.trust = new AgentTrust(true, name -> machine && name.equals("a"));
+        accept(
+                new Conversion(Conversion.Type.RESERVE, reserved("disk:10")),
+                new Conversion(Conversion.Type.CREATE, volume("v", reserved("disk:10"))));
+        bench.restart();
+        for (int half = 0; half < 14; half++) {
+            bench.pass(Duration.ofMinutes(30));
+            framework.subscribe();
+        }
+
+        agent.register();
+
+        assertThat(agent.take(ToAgent.Gone.class)).hasSize(machine ? 0 : 1);
+        if (machine) {
+            assertThat(total().entries()).anyMatch(one -> one.traits().volume() != null);
+        }
     }
 
     private boolean forgets() {

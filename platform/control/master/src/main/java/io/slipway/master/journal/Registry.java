@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The master's durable state. Owned by the master's loop. */
@@ -35,6 +36,8 @@ public final class Registry implements Core<RegistryRecord> {
     private final TreeMap<String, Quota> quotas = new TreeMap<>();
     private final TreeMap<String, Double> weights = new TreeMap<>();
     private final TreeMap<AgentId, Resources> converted = new TreeMap<>();
+    private final TreeSet<AgentId> unsealed = new TreeSet<>();
+    private Optional<String> launchKey = Optional.empty();
     private Maintenance maintenance = Maintenance.NONE;
 
     /**
@@ -95,6 +98,16 @@ public final class Registry implements Core<RegistryRecord> {
         return maintenance;
     }
 
+    /** The key for the seals of tasks; empty while they get none. */
+    public Optional<String> launchKey() {
+        return launchKey;
+    }
+
+    /** The agents that may still have tasks from before {@link #launchKey}. */
+    public Set<AgentId> unsealed() {
+        return Collections.unmodifiableSet(unsealed);
+    }
+
     @Override
     public void apply(RegistryRecord record) {
         if (record instanceof RegistryRecord.AgentAdmitted agent) {
@@ -117,6 +130,7 @@ public final class Registry implements Core<RegistryRecord> {
             unreachable.remove(agent.agentId());
             deactivations.remove(agent.agentId());
             converted.remove(agent.agentId());
+            unsealed.remove(agent.agentId());
             bar(gone, agent.agentId(), GONE_MAX);
         } else if (record instanceof RegistryRecord.FrameworkAdmitted framework) {
             frameworks.put(id(framework.info()), framework.info());
@@ -133,6 +147,11 @@ public final class Registry implements Core<RegistryRecord> {
             weights.putAll(changed.weights());
         } else if (record instanceof RegistryRecord.MaintenanceChanged changed) {
             maintenance = changed.maintenance();
+        } else if (record instanceof RegistryRecord.SealingBegan began) {
+            launchKey = Optional.of(began.key());
+            unsealed.addAll(began.unsealed());
+        } else if (record instanceof RegistryRecord.AgentSealed agent) {
+            unsealed.remove(agent.agentId());
         } else {
             throw new IllegalStateException("unknown record " + record);
         }
@@ -165,7 +184,8 @@ public final class Registry implements Core<RegistryRecord> {
                 new TreeMap<>(quotas),
                 new TreeMap<>(weights),
                 Optional.of(maintenance).filter(planned -> !planned.equals(Maintenance.NONE)),
-                new TreeMap<>(converted));
+                new TreeMap<>(converted),
+                launchKey.map(key -> new RegistryRecord.SealingBegan(key, List.copyOf(unsealed))));
         return () -> RegistryJson.CODEC.encode(contents);
     }
 
@@ -180,6 +200,8 @@ public final class Registry implements Core<RegistryRecord> {
         quotas.clear();
         weights.clear();
         converted.clear();
+        unsealed.clear();
+        launchKey = Optional.empty();
         maintenance = Maintenance.NONE;
         if (snapshot.length == 0) {
             return;
@@ -194,6 +216,7 @@ public final class Registry implements Core<RegistryRecord> {
         quotas.putAll(contents.quotas());
         weights.putAll(contents.weights());
         converted.putAll(contents.converted());
+        contents.sealing().ifPresent(this::apply);
         maintenance = contents.maintenance().orElse(Maintenance.NONE);
     }
 

@@ -16,6 +16,7 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
+import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,8 @@ final class RegistryJson {
             .with("weights-changed", RegistryRecord.WeightsChanged.class)
             .with("resources-converted", RegistryRecord.ResourcesConverted.class)
             .with("maintenance-changed", RegistryRecord.MaintenanceChanged.class)
+            .with("sealing-began", RegistryRecord.SealingBegan.class)
+            .with("agent-sealed", RegistryRecord.AgentSealed.class)
             .with("registry", Contents.class);
 
     /** The contents of a snapshot. */
@@ -57,7 +60,8 @@ final class RegistryJson {
             Map<String, Quota> quotas,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> weights,
             Optional<Maintenance> maintenance,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<AgentId, Resources> converted) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<AgentId, Resources> converted,
+            @Since(level = 3, feature = "seals of tasks") Optional<RegistryRecord.SealingBegan> sealing) {}
 
     private RegistryJson() {}
 

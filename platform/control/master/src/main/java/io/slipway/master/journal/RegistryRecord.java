@@ -7,8 +7,10 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,28 @@ public sealed interface RegistryRecord {
             weights = Collections.unmodifiableMap(new TreeMap<>(weights));
         }
     }
+
+    /**
+     * From now on tasks get a seal when they are launched.
+     *
+     * @param unsealed the agents that may have tasks without one
+     */
+    @Since(level = 3, feature = "seals of tasks")
+    record SealingBegan(String key, List<AgentId> unsealed) implements RegistryRecord {
+        /** Copies the list. */
+        public SealingBegan {
+            unsealed = List.copyOf(unsealed);
+        }
+
+        @Override
+        public String toString() {
+            return "SealingBegan" + unsealed;
+        }
+    }
+
+    /** The last task without a seal has ended on an agent. */
+    @Since(level = 3, feature = "seals of tasks")
+    record AgentSealed(AgentId agentId) implements RegistryRecord {}
 
     /** An operator has planned, started or ended maintenance. */
     record MaintenanceChanged(Maintenance maintenance) implements RegistryRecord {}

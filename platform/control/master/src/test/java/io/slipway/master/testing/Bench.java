@@ -1,5 +1,6 @@
 package io.slipway.master.testing;
 
+import io.slipway.master.AgentTrust;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -44,7 +45,7 @@ public final class Bench {
             USUAL.allocator());
 
     public final SimulatedTime time = new SimulatedTime();
-    private final MemoryDisk disk = new MemoryDisk();
+    private MemoryDisk disk = new MemoryDisk();
     private final Ids ids = new Ids(new Random(7));
     private SimulatedLoop loop = time.newLoop("master");
     private MemoryLog log = MemoryLog.single(disk);
@@ -52,6 +53,9 @@ public final class Bench {
 
     /** The master's entries in the event log: kind and fields. */
     public final List<String> decisions = new ArrayList<>();
+
+    /** For the next master that starts. */
+    public AgentTrust trust = AgentTrust.SHARED;
 
     public Bench() {
         master = start();
@@ -69,6 +73,17 @@ public final class Bench {
         master = start();
     }
 
+    /** Copies the log, with a snapshot. The result restarts the master with that copy. */
+    public Runnable backup() {
+        log.takeSnapshots();
+        time.settle();
+        MemoryDisk copy = disk.copy();
+        return () -> {
+            disk = copy;
+            restart();
+        };
+    }
+
     /** Ends leadership and starts it again. */
     public void loseLeadership() {
         log.loseLeadership(0);
@@ -84,7 +99,8 @@ public final class Bench {
                         loop, ids, new Metrics(), (kind, fields) -> decisions.add(kind + " " + List.of(fields))),
                 log,
                 path -> Optional.ofNullable(secrets.get(path)),
-                (framework, tasks) -> guard.admit(framework, tasks));
+                (framework, tasks) -> guard.admit(framework, tasks),
+                trust);
         log.start();
         time.settle();
         return started;
