@@ -173,7 +173,8 @@ public final class Components {
                     context -> new ClusterImagesApi(
                             context.shared().scheduler(),
                             context.shared().master()::view,
-                            context.shared().jobs()::read)),
+                            context.shared().jobs()::read,
+                            () -> context.shared().teams().view().removals())),
             Wiring.running(VolumesApi.COMPONENT, Components::volumes),
             Wiring.running(ProblemsApi.COMPONENT, Components::problems),
             Wiring.running(HistoryApi.COMPONENT, Components::history),

@@ -21,6 +21,7 @@ import io.slipway.http.LoopbackTransport;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.JobsConfig;
+import io.slipway.master.AgentTrust;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.MissingLeader;
@@ -47,6 +48,7 @@ import io.slipway.topology.names.ClusterNames;
 import io.slipway.topology.network.leader.ClusterNetwork;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The components of a master that others use. All the rest start in their entry of {@link Components#ALL}.
@@ -87,9 +89,8 @@ record SharedComponents(
         Teams teams = Teams.start(base.shared(), log);
         Policies policies = Policies.start(base.shared(), log, config.auth().on(), base.raft()::isFounding);
         Sights sights = new Sights(teams::view, policies::state);
-        RegistryLogins logins = new RegistryLogins(secrets::find, sights::isOfOperators);
-        Master master = Master.start(
-                config.master(), base.component("master"), log, logins::find, new LaunchPolicy(policies, teams));
+        RegistryLogins logins = logins(secrets, sights, teams);
+        Master master = master(base, logins, new LaunchPolicy(policies, teams), admission);
         EventHub hub = eventHub(base.process());
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
@@ -143,6 +144,18 @@ record SharedComponents(
     /** An API for components that call it for a user, with the checks of the front door. */
     HttpTransport onBehalf(HttpHandler api, String prefix) {
         return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
+    }
+
+    private static RegistryLogins logins(Secrets secrets, Sights sights, Teams teams) {
+        return new RegistryLogins(
+                secrets::find,
+                sights::isOfOperators,
+                name -> Optional.ofNullable(teams.view().removals().get(name)));
+    }
+
+    private static Master master(Foundation base, RegistryLogins logins, LaunchPolicy policy, Admission admission) {
+        AgentTrust trust = new AgentTrust(base.config().tls().isPresent(), admission::isMachine);
+        return Master.start(base.config().master(), base.component("master"), base.log(), logins::find, policy, trust);
     }
 
     private static void connect(Foundation base, Scheduler scheduler, Policies policies, RegistryLogins logins) {

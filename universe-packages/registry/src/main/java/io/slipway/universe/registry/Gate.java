@@ -13,9 +13,11 @@ import io.slipway.http.Servers;
 import io.slipway.runtime.loop.Failures;
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -23,12 +25,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks each request of the registry's API, and passes it on to Distribution. Thread-safe. */
 record Gate(
-        Logins logins, Distribution distribution, Store store, Pushes pushes, HttpTransport cluster, Executor worker)
+        Logins logins,
+        Distribution distribution,
+        Store store,
+        Pushes pushes,
+        HttpTransport cluster,
+        Optional<RemovedTeams> removed,
+        Executor worker)
         implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
     private static final String NAME = "[a-z0-9][a-z0-9._-]*+(?:/[a-z0-9][a-z0-9._-]*+)*";
@@ -46,8 +55,9 @@ record Gate(
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         return logins.of(request.headers().first("Authorization"))
-                .thenCompose(rights ->
-                        rights.isEmpty() ? error(401, "UNAUTHORIZED", logins.hint()) : route(request, rights.get()))
+                .thenCompose(rights -> rights.isEmpty()
+                        ? error(401, "UNAUTHORIZED", logins.hint())
+                        : withoutRemovedTeams(request, rights.get()).thenCompose(done -> route(request, rights.get())))
                 .exceptionallyCompose(failure -> {
                     LOG.warn(
                             "{} {}: {}",
@@ -59,6 +69,19 @@ record Gate(
                             "UNAVAILABLE",
                             String.valueOf(Failures.cause(failure).getMessage()));
                 });
+    }
+
+    /** A name is in use again when its team comes, or when an operator pushes there for it. */
+    private CompletableFuture<Void> withoutRemovedTeams(HttpRequest request, Rights rights) {
+        Set<String> names = rights.topLevels().collect(Collectors.toCollection(HashSet::new));
+        Matcher path = PATH.matcher(request.path());
+        if (Set.of("POST", "PUT").contains(request.method())
+                && request.path().length() <= PATH_MAX
+                && path.matches()
+                && rights.mayPush(path.group(1))) {
+            names.add(path.group(1).split("/", 2)[0]);
+        }
+        return removed.map(teams -> teams.clear(names)).orElseGet(CompletableFuture::allOf);
     }
 
     private CompletableFuture<HttpResponse> route(HttpRequest request, Rights rights) {

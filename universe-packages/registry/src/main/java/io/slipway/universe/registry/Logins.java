@@ -118,7 +118,7 @@ final class Logins {
 
     private static Optional<Rights> ofTasks(Teams teams, String user, String password) {
         return MessageDigest.isEqual(Sha256.bytes(RegistryKey.password(teams.key(), user)), Sha256.bytes(password))
-                ? Optional.of(Rights.ofTasks(user.substring(RegistryKey.USER_PREFIX.length()), teams.shared()))
+                ? Optional.of(Rights.ofTasks(user.split("/", -1)[1], teams.shared()))
                 : Optional.empty();
     }
 

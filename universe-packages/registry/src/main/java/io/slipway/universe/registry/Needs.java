@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
  * @param references the tags and digests, by repository
  */
 record Needs(Map<String, Set<String>> references) {
+    static final String WHO_MAY_ASK =
+            "it only tells a viewer of / in service.account-token, or with TLS a registry outside of teams";
+
     private static final Pattern IMAGE = Pattern.compile("[^/]+/([^:@]+)(?::([^@]+))?(?:@(.+))?");
 
     static Needs of(List<String> images) {
@@ -49,7 +52,7 @@ record Needs(Map<String, Set<String>> references) {
                 return of(images.texts());
             }
             why = answer.status() == 401 || answer.status() == 403
-                    ? "it only tells a viewer of / in service.account-token, or with TLS a registry outside of teams"
+                    ? WHO_MAY_ASK
                     : "its answer was " + answer.status() + " "
                             + (answer.status() == 200 ? "without a current list" : answer.text());
         } catch (CompletionException | JsonException e) {

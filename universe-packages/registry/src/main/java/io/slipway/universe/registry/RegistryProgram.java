@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
@@ -81,8 +82,11 @@ public final class RegistryProgram {
         Process server = distribution.serve();
         Runtime.getRuntime().addShutdownHook(new Thread(server::destroy, "stop"));
 
-        Gate gate = new Gate(
-                logins, distribution, store, pushes, cluster, Executors.newFixedThreadPool(2, Daemons.named("store")));
+        Executor worker = Executors.newFixedThreadPool(2, Daemons.named("store"));
+        Optional<RemovedTeams> removed = Optional.of(new RemovedTeams(
+                        cluster, store, pushes, settings.retention().shared(), worker))
+                .filter(any -> settings.teams());
+        Gate gate = new Gate(logins, distribution, store, pushes, cluster, removed, worker);
         HttpServer unused = listen(ALL_ADDRESSES, settings.port(), tls, gate);
         Cleanings cleanings = new Cleanings(
                 new Cleaner(settings.retention(), settings.quiet(), store, distribution, pushes, cluster, clock),

@@ -47,6 +47,11 @@ record Rights(String name, List<String> pulls, List<String> pushes) {
         return new Rights(whoami.get("uid").text(""), List.copyOf(pulls), List.copyOf(pushes));
     }
 
+    /** The top-level names for which it has rights of their own, and not those for all. */
+    Stream<String> topLevels() {
+        return pulls.stream().filter(path -> !path.isEmpty()).map(path -> path.split("/", 2)[0]);
+    }
+
     boolean mayPull(String repository) {
         return pulls.stream().anyMatch((repository + "/")::startsWith);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads Distribution's folder, because its API lists neither manifests without a tag nor the times of pushes. It never
- * writes there. Blocks.
+ * Reads Distribution's folder, because its API lists neither manifests without a tag nor the times of pushes. It only
+ * writes there to rename. Blocks.
  */
 record Store(Path root) {
     /** How cosign, and clients of registries without the API for referrers, tag what describes an image. */
@@ -44,6 +45,18 @@ record Store(Path root) {
             }
         }
         return names.stream().sorted().toList();
+    }
+
+    /** Renames all repositories at and below a name at once. Returns false if there are none, or the target exists. */
+    boolean move(String from, String to) throws IOException {
+        Path source = folder("repositories").resolve(from);
+        Path target = folder("repositories").resolve(to);
+        if (!exists(source) || exists(target)) {
+            return false;
+        }
+        Files.createDirectories(target.getParent());
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        return true;
     }
 
     /** @throws IOException also for a manifest that is damaged, whose children are therefore not known */

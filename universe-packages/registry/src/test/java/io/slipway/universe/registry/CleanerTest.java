@@ -20,6 +20,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,8 @@ class CleanerTest {
 
     private volatile CompletableFuture<HttpResponse> needed = new CompletableFuture<>();
     private final CompletableFuture<Boolean> asked = new CompletableFuture<>();
+    private volatile HttpResponse removals = HttpResponse.json(200, "{\"removed\":{}}");
+    private volatile String login = "operator:/";
     private Process server;
     private HttpServer gate;
     private HttpTransport client;
@@ -53,13 +56,26 @@ class CleanerTest {
         Distribution distribution = new Distribution("docker-registry", folder, store);
         Pushes pushes = new Pushes(Clock.system());
         HttpTransport cluster = new LoopbackTransport(request -> {
+            if (request.path().equals(RemovedTeams.PATH)) {
+                return CompletableFuture.completedFuture(removals);
+            }
             asked.complete(true);
             return needed;
         });
-        Logins open = new Logins(Optional.empty(), Optional.empty(), Clock.system());
+        // A token is the path of which its holder is a developer.
+        HttpTransport whoami = new LoopbackTransport(request -> CompletableFuture.completedFuture(HttpResponse.json(
+                200,
+                "{\"grants\":[{\"role\":\"developer\",\"path\":\""
+                        + request.headers().first("Authorization").orElseThrow().split("=")[1] + "\"}]}")));
+        Logins logins =
+                new Logins(Optional.empty(), Optional.of(new Logins.Teams(whoami, "key", "base")), Clock.system());
+        Optional<RemovedTeams> removed = Optional.of(new RemovedTeams(cluster, store, pushes, "base", Runnable::run));
         server = distribution.serve();
         gate = RegistryProgram.listen(
-                "127.0.0.1", 0, Optional.empty(), new Gate(open, distribution, store, pushes, cluster, Runnable::run));
+                "127.0.0.1",
+                0,
+                Optional.empty(),
+                new Gate(logins, distribution, store, pushes, cluster, removed, Runnable::run));
         client = new NetworkTransport(URI.create("http://127.0.0.1:" + gate.port()));
         Retention nothing = new Retention(0, Duration.ZERO, Pattern.compile(""), "");
         cleaner = new Cleaner(nothing, Duration.ofMillis(100), store, distribution, pushes, cluster, Clock.system());
@@ -78,7 +94,10 @@ class CleanerTest {
     }
 
     private CompletableFuture<HttpResponse.Full> send(String method, String path, String type, String body) {
-        Headers headers = Headers.of("Content-Type", type, "Accept", OCI + "manifest.v1+json," + OCI + "index.v1+json");
+        Headers headers = Headers.of("Content-Type", type, "Accept", OCI + "manifest.v1+json," + OCI + "index.v1+json")
+                .with(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         return client.send(HttpRequest.of(
                 method,
                 path.startsWith("/") ? path : "/v2/shop/web/" + path,
@@ -196,6 +215,47 @@ class CleanerTest {
         assertThat(clean(restarted)).isZero();
         assertThat(restarted.warnings()).isEmpty();
         assertThat(status("manifests/old")).isEqualTo(404);
+    }
+
+    private void removeShop(String day) {
+        removals = HttpResponse.json(200, "{\"removed\":{\"shop\":\"2027-01-" + day + "T10:00:00Z\"}}");
+    }
+
+    @Test
+    void aLaterTeamGetsNoImageOfARemovedOneAndOperatorsKeepThem() throws Exception {
+        String aside = "/v2/removed_teams/shop/20270101-100000.000/web/";
+        String old = image("old", "secret code");
+        removeShop("01");
+        assertThat(status("manifests/old")).as("until the name is used again").isEqualTo(200);
+
+        login = "ann:/shop";
+        assertThat(Stream.of("manifests/old", "manifests/" + digest(old), "blobs/" + digest("secret code"), "tags/list")
+                        .map(this::status))
+                .containsOnly(404);
+        assertThat(status(aside + "manifests/old")).isEqualTo(403);
+        assertThat(send("GET", "/v2/_catalog", "text/plain", "").join().text()).doesNotContain("web");
+        image("new", "own code");
+        assertThat(status("manifests/new")).isEqualTo(200);
+
+        login = "operator:/";
+        need("r:1/" + aside.substring(4, aside.length() - 1) + ":old");
+        cleaner.clean(one -> {});
+        assertThat(Stream.of("manifests/old", "blobs/" + digest("secret code")).map(path -> status(aside + path)))
+                .containsOnly(200);
+    }
+
+    @Test
+    void whatAnOperatorPushesAfterARemovalIsForTheLaterTeam() {
+        removeShop("01");
+        image("second", "of the second team");
+        removeShop("02");
+        image("third", "of the third team");
+
+        login = "ann:/shop";
+        assertThat(Stream.of("manifests/second", "manifests/third").map(this::status))
+                .containsExactly(404, 200);
+        removals = HttpResponse.message(503, "no leader");
+        assertThat(status("manifests/third")).isEqualTo(503);
     }
 
     private static int clean(Cleanings cleanings) {

@@ -71,7 +71,11 @@ class LoginsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tasks/shop, shop/web shop/api/v2 base/java", "tasks/, base/java"})
+    @CsvSource({
+        "tasks/shop, shop/web shop/api/v2 base/java",
+        "tasks/shop/7, shop/web shop/api/v2 base/java",
+        "tasks/, base/java"
+    })
     void tasksOnlyPull(String user, String pulls) {
         Rights rights = logIn(user + ":" + RegistryKey.password("key", user)).orElseThrow();
         assertThat(those(rights::mayPull)).isEqualTo(pulls);

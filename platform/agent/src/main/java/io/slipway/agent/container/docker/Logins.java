@@ -5,6 +5,7 @@ import io.slipway.artifacts.image.CredentialHelper;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.artifacts.image.RegistryLogin;
 import io.slipway.json.Json;
+import io.slipway.mesosapi.PullLogin;
 import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored from a secret or a file
  * @param helper from the agent's file; it takes precedence
- * @param holder what stays the same when the password changes: the agent, or the path of a secret; empty if unknown
+ * @param holder what stays the same when the password changes: the agent, or the path of a secret; empty if unknown,
+ *     and for a {@link PullLogin}, whose path a later team of the same name has too
  * @param remark for a pull that fails without a login
  */
 record Logins(Optional<RegistryLogin> stored, Optional<CredentialHelper> helper, String holder, String remark) {
@@ -84,7 +86,9 @@ record Logins(Optional<RegistryLogin> stored, Optional<CredentialHelper> helper,
             configs.add(new Config(
                     "the secret for pulling the image",
                     task.pullConfig().getBytes(StandardCharsets.UTF_8),
-                    task.pullSecret() == null ? "" : "secret " + task.pullSecret()));
+                    task.pullSecret() == null || PullLogin.isOne(task.pullSecret())
+                            ? ""
+                            : "secret " + task.pullSecret()));
         }
         if (sandbox != null) {
             for (String name : List.of(".docker/config.json", ".dockercfg")) {

@@ -177,6 +177,8 @@ class ImagesTest {
         assertThat(origins("shop/login", "monday"))
                 .containsAnyElementsOf(origins("shop/login", "tuesday"))
                 .doesNotContainAnyElementsOf(origins("bank/login", "guessed"));
+        assertThat(origins("shop/web/:registry/r:1", "of a removed team"))
+                .doesNotContainAnyElementsOf(origins("shop/web/:registry/r:1", "of a later one"));
     }
 
     private static List<String> origins(String secret, String password) throws IOException {

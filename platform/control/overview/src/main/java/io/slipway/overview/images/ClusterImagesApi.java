@@ -5,6 +5,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
@@ -29,6 +30,7 @@ import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.tags.KeptImages;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +57,17 @@ public final class ClusterImagesApi implements HttpHandler {
                     .returns(200, NeededImages.class)
                     .by((api, request, path) -> api.needed()),
             Route.of(
+                            "listRemovedTeams",
+                            "GET",
+                            PATH + "/removed-teams",
+                            Need.VIEW,
+                            "Tells registries when teams were last removed.")
+                    .follower(Follower.READ)
+                    .shows(Shows.OPERATORS_TASKS)
+                    .returns(200, RemovedTeams.class)
+                    .by((api, request, path) ->
+                            CompletableFuture.completedFuture(json(new RemovedTeams(api.removals.get())))),
+            Route.of(
                             "getRunningImages",
                             "GET",
                             PATH + "/running/{id...}",
@@ -70,15 +83,21 @@ public final class ClusterImagesApi implements HttpHandler {
     private final Scheduler scheduler;
     private final Supplier<CompletableFuture<MasterView>> master;
     private final Supplier<CompletableFuture<JobsState>> jobs;
+    private final Supplier<Map<String, Instant>> removals;
     private final Router router = ROUTES.router(this);
 
     /** All of them: there is no answer with a part. */
     record NeededImages(List<String> images) {}
 
+    /** The times by the names of the teams, which may exist again. */
+    record RemovedTeams(Map<String, Instant> removed) {}
+
     public ClusterImagesApi(
             Scheduler scheduler,
             Supplier<CompletableFuture<MasterView>> master,
-            Supplier<CompletableFuture<JobsState>> jobs) {
+            Supplier<CompletableFuture<JobsState>> jobs,
+            Supplier<Map<String, Instant>> removals) {
+        this.removals = removals;
         this.scheduler = scheduler;
         this.master = master;
         this.jobs = jobs;

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.catalogue.Label;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.PullLogin;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class RegistryLogins {
 
     private final Function<String, Optional<String>> secrets;
     private final Predicate<PathId> ofOperators;
+    private final Function<String, Optional<Instant>> removals;
     private volatile Supplier<Optional<Group>> apps = Optional::empty;
     private volatile Known known = new Known(null, List.of());
 
@@ -35,8 +37,16 @@ public final class RegistryLogins {
 
     private record Shared(String key, List<String> addresses) {}
 
-    /** @param ofOperators whether only operators define an app. Any other can claim an address only for its own team */
-    public RegistryLogins(Function<String, Optional<String>> secrets, Predicate<PathId> ofOperators) {
+    /**
+     * @param ofOperators whether only operators define an app. Any other can claim an address only for its own team
+     * @param removals when a team of a name was last removed. A later one has another login, so agents do not give it
+     *     their copies of the earlier one's images
+     */
+    public RegistryLogins(
+            Function<String, Optional<String>> secrets,
+            Predicate<PathId> ofOperators,
+            Function<String, Optional<Instant>> removals) {
+        this.removals = removals;
         this.secrets = secrets;
         this.ofOperators = ofOperators;
     }
@@ -52,7 +62,11 @@ public final class RegistryLogins {
     }
 
     private Optional<String> configuration(PullLogin login) {
-        String user = RegistryKey.USER_PREFIX + login.team();
+        String user = RegistryKey.USER_PREFIX
+                + login.team()
+                + removals.apply(login.team())
+                        .map(at -> "/" + at.toEpochMilli())
+                        .orElse("");
         return apps.get().map(this::registries).orElse(List.of()).stream()
                 .filter(app -> ofOperators.test(app) || app.segments().get(0).equals(login.team()))
                 .flatMap(app -> shared(app).stream())

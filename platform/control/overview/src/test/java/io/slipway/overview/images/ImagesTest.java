@@ -32,7 +32,8 @@ class ImagesTest {
     private final Map<String, String> secrets = new HashMap<>();
     private final RegistryLogins logins = new RegistryLogins(
             path -> Optional.ofNullable(secrets.get(path)),
-            app -> app.segments().size() == 1);
+            app -> app.segments().size() == 1,
+            team -> Optional.of(Instant.ofEpochMilli(7)).filter(any -> team.equals("again")));
     private Group root = Group.empty(PathId.ROOT, Instant.EPOCH);
 
     ImagesTest() {
@@ -62,6 +63,10 @@ class ImagesTest {
                 .asString()
                 .contains(ADDRESS, "tasks/shop", RegistryKey.password("registry", "tasks/shop"));
         assertThat(login("/", ADDRESS)).get().asString().contains(RegistryKey.password("registry", "tasks/"));
+        assertThat(login("/again/web", ADDRESS))
+                .get()
+                .asString()
+                .contains(RegistryKey.password("registry", "tasks/again/7"));
         assertThat(login("/shop/web", "docker.io")).isEmpty();
         assertThat(logins.find("registry/task-logins")).isPresent();
 
