@@ -7,6 +7,9 @@ class CommandLine implements Serializable {
     /** The exit code of a command whose release waits for a person. */
     static final int HELD = 5
 
+    /** The exit code of a dry run that has found differences. */
+    static final int DIFFERS = 6
+
     /**
      * {@code slipway deploy}.
      *
@@ -18,29 +21,82 @@ class CommandLine implements Serializable {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
                 'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'inputId', 'job',
                 'strict'])
-        if (!options.file) {
-            throw new IllegalArgumentException("slipwayDeploy needs a file, such as file: 'app.json'")
-        }
-        List words = ['slipway', 'deploy', '-f', options.file]
-        Map vars = options.vars ?: [:]
-        for (name in vars.keySet()) {
-            words += ['--var', name + '=' + vars[name]]
-        }
+        require(options.file, "slipwayDeploy needs a file, such as file: 'app.json'")
+        List words = ['slipway', 'deploy', '-f', options.file] + pairs('--var', options.vars)
         words += option('--var-file', options.varFile)
         words += option('--artifact', options.artifact)
         words += option('--artifact-sha256', options.artifactSha256)
         words += option('--timeout', options.timeout)
-        if (options.autoRollback != false) {
-            words += ['--auto-rollback']
-        }
-        if (options.force) {
-            words += ['--force']
-        }
-        if (options.strict) {
-            words += ['--strict']
-        }
+        words += flag('--auto-rollback', options.autoRollback != false)
+        words += flag('--force', options.force) + flag('--strict', options.strict)
         words += option('--job', options.job)
-        words += option('--strategy', options.strategy)
+        return quoted(words + staging(options))
+    }
+
+    /** {@code slipway apply}. */
+    static String apply(Map options) {
+        check(options, ['folder', 'vars', 'varFile', 'prune', 'preview', 'dryRun', 'savePlan', 'plan', 'timeout',
+                'force', 'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash',
+                'inputId'])
+        require(options.folder, "slipwayApply needs a folder, such as folder: 'deploy'")
+        require(!(options.plan && options.approve), 'slipwayApply takes plan or approve, not both: after the first'
+                + ' approved release the plan is out of date. Ask with the step input before it applies the plan')
+        List words = ['slipway', 'apply', options.folder] + pairs('--var', options.vars)
+        words += option('--var-file', options.varFile)
+        words += flag('--prune', options.prune) + flag('--preview', options.preview) + flag('--dry-run', options.dryRun)
+        words += option('--save-plan', options.savePlan) + option('--plan', options.plan)
+        words += option('--timeout', options.timeout) + flag('--force', options.force)
+        return quoted(words + staging(options))
+    }
+
+    /**
+     * A script that builds and pushes an image, and prints only its digest. The login is in a file of its own, and the
+     * image is pushed by its id, because builds on one agent share the names of images.
+     *
+     * @param options name; optional: tag, context, dockerfile, buildArgs (a map), tlsVerify (default: true)
+     * @param commit the default for the tag
+     */
+    static String buildImage(Map options, String commit) {
+        check(options, ['name', 'tag', 'context', 'dockerfile', 'buildArgs', 'tlsVerify'])
+        String name = options.name
+        require(name && name ==~ '(localhost|[^/]*[.:][^/]*)/[^:@]+', 'slipwayBuildImage: the name is ' + name
+                + ", expected one with its registry and without a tag, such as name: '10.0.0.12:31500/shop/web'")
+        require(options.tag ?: commit, "slipwayBuildImage needs a tag, such as tag: '1.4', or the variable GIT_COMMIT")
+        List tls = flag('--tls-verify=false', options.tlsVerify == false)
+        List login = ['buildah', 'login'] + tls + ['--username', 'ci', '--password-stdin', name.tokenize('/')[0]]
+        List build = ['buildah', 'build'] + tls + ['--layers'] + option('--file', options.dockerfile)
+        return [
+            'set +x', // Jenkins would print the token
+            ': "${SLIPWAY_TOKEN:?is the login for the registry; set it to the token of a CI account}"',
+            'work=$(mktemp -d)',
+            'trap \'rm -rf "$work"\' EXIT',
+            'trap \'exit 143\' TERM',
+            'export REGISTRY_AUTH_FILE="$work/auth.json"',
+            'printf %s "$SLIPWAY_TOKEN" | ' + quoted(login) + ' >&2',
+            quoted(build + pairs('--build-arg', options.buildArgs)) + ' --iidfile "$work/id" '
+                    + quoted([options.context ?: '.']) + ' >&2',
+            quoted(['buildah', 'push'] + tls) + ' --digestfile "$work/digest" "$(cat "$work/id")" '
+                    + quoted(['docker://' + name + ':' + (options.tag ?: commit)]) + ' >&2',
+            'cat "$work/digest"'
+        ].join('\n')
+    }
+
+    /** {@code slipway app image}. */
+    static String runningImage(Map options) {
+        check(options, ['app'])
+        require(options.app, "slipwayRunningImage needs an app, such as app: '/shop/staging/web'")
+        return quoted(['slipway', 'app', 'image', options.app])
+    }
+
+    /** {@code slipway preview remove}. */
+    static String removePreview(Map options) {
+        check(options, ['path', 'timeout'])
+        require(options.path, "slipwayRemovePreview needs a path, such as path: '/shop/pr-7'")
+        return quoted(['slipway', 'preview', 'remove', options.path, '--yes'] + option('--timeout', options.timeout))
+    }
+
+    private static List staging(Map options) {
+        List words = option('--strategy', options.strategy)
         words += option('--steps', options.steps ? list(options.steps).join(',') : null)
         for (one in list(options.checks ?: [])) {
             words += ['--check', one]
@@ -50,7 +106,7 @@ class CommandLine implements Serializable {
         if (options.approve) {
             words += ['--until-hold', '--json']
         }
-        return quoted(words)
+        return words
     }
 
     /** A script that prints the command's exit code after its output: the step sh returns only one of them. */
@@ -64,13 +120,13 @@ class CommandLine implements Serializable {
         return text.substring(0, text.lastIndexOf('\n') + 1)
     }
 
-    /** Reads what such a script printed for {@code slipway deploy}: its code, and its release if that is held. */
+    /** Reads what such a script printed: its code, and the release that it has started if that is held. */
     static Map result(String output) {
         int code = Integer.parseInt(output.trim().tokenize('\n')[-1].trim())
-        if (code != HELD) {
+        String key = '"release"'
+        if (code != HELD || !output.contains(key)) {
             return [code: code]
         }
-        String key = '"release"'
         return [code: code, release: output.substring(output.lastIndexOf(key) + key.length()).tokenize('"')[1]]
     }
 
@@ -87,20 +143,21 @@ class CommandLine implements Serializable {
     /** {@code slipway app rollback}. Options: app; optional: to (a version), timeout. */
     static String rollback(Map options) {
         check(options, ['app', 'to', 'timeout'])
-        if (!options.app) {
-            throw new IllegalArgumentException("slipwayRollback needs an app, such as app: '/shop/cart'")
-        }
+        require(options.app, "slipwayRollback needs an app, such as app: '/shop/cart'")
         return quoted(['slipway', 'app', 'rollback', options.app] + option('--to', options.to)
                 + option('--timeout', options.timeout))
     }
 
-    /** The meaning of an exit code of both commands. */
+    /** The meaning of an exit code of deploy, apply and rollback. */
     static String meaning(int code) {
         Map meanings = [
             1: 'it failed',
             2: 'usage error or invalid definition; nothing was changed',
             3: 'it was not live within the timeout',
-            4: 'it failed, and the previous version was restored'
+            4: 'it failed, and the previous version was restored',
+            5: 'an earlier release waits for a person; promote or abort it',
+            7: 'the changes do not fit into the cluster or the quota',
+            8: 'the reviewed plan is out of date; nothing was changed'
         ]
         return meanings[code] ?: 'the command was killed'
     }
@@ -121,6 +178,24 @@ class CommandLine implements Serializable {
 
     private static List option(String name, value) {
         return value ? [name, value] : []
+    }
+
+    private static List flag(String name, value) {
+        return value ? [name] : []
+    }
+
+    private static List pairs(String option, Map values) {
+        List words = []
+        for (name in (values ?: [:]).keySet()) {
+            words += [option, name + '=' + values[name]]
+        }
+        return words
+    }
+
+    private static void require(condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message)
+        }
     }
 
     private static void check(Map options, List known) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code slipwayDeploy} with questions. Its scripts run in a real shell, with a model of the command. */
+/** Runs steps with questions. Their scripts run in a real shell, with a model of the command. */
 class ApprovalTest {
     /** A release has the name of its file. NAME.state has the number of manual steps that are left, or "aborted". */
     private static final String COMMAND = """
@@ -28,6 +28,15 @@ class ApprovalTest {
           echo "$*" | tr , '\\n' | grep -c manual > $name.state || return 0
           printf '{\\n  "outcome": "held",\\n  "release": "%s"\\n}\\n' $name
           return 5 ;;
+        'apply '*)
+          [ $2 != blocked ] || return 5
+          for name in cart billing; do
+            [ ! -e $name.state ] || continue
+            echo 1 > $name.state
+            printf '{"outcome": "held", "release": "%s"}\\n' $name
+            return 5
+          done
+          touch pruned ;;
         'release promote') left=$(cat $name.state); [ $left = aborted ] || echo $((left - 1)) > $name.state ;;
         'release abort') echo aborted > $name.state ;;
         'release wait') case $(cat $name.state) in 0) ;; aborted) return 4 ;; *) return 5 ;; esac ;;
@@ -134,6 +143,27 @@ class ApprovalTest {
     void failsWhenItsReleaseWasAbortedDuringTheQuestion() throws IOException {
         build.person = (id, message) -> shell("slipway release abort cart").status() == 0;
         assertThat(run(CART)).contains("exit code 4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFolderGoesOnAfterEachApprovedRelease(boolean billingApproved) throws IOException {
+        build.person = (id, message) -> build.occupied.isEmpty() && (id.contains("cart") || billingApproved);
+
+        assertThat(run("slipwayApply folder: 'deploy', strategy: 'canary', approve: 'Go?'"))
+                .isEqualTo(billingApproved ? "SUCCESS" : "rejected");
+
+        assertThat(List.of(state("cart"), state("billing"))).containsExactly("0", billingApproved ? "0" : "aborted");
+        assertThat(Files.exists(workspace.resolve("pruned"))).isEqualTo(billingApproved);
+    }
+
+    @Test
+    void aFolderStopsAtAReleaseThatWasAbortedOrIsNotItsOwn() throws IOException {
+        build.person = (id, message) -> shell("slipway release abort cart").status() == 0;
+        assertThat(run("slipwayApply folder: 'blocked', approve: 'Go?'")).contains("an earlier release waits");
+        assertThat(build.log()).doesNotContain("input Go?");
+        assertThat(run("slipwayApply folder: 'deploy', approve: 'Go?'")).contains("exit code 4");
+        assertThat(workspace.resolve("billing.state")).doesNotExist();
     }
 
     @Test

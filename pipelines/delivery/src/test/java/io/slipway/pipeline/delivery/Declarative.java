@@ -50,7 +50,7 @@ public final class Declarative extends GroovyObjectSupport {
 
     /** A stage with its steps and post actions. */
     public void stage(String name, Closure<?> body) {
-        Stage stage = new Stage();
+        Stage stage = new Stage(script.build().environment());
         in(stage, body);
         if (!stage.enabled) {
             return;
@@ -109,6 +109,11 @@ public final class Declarative extends GroovyObjectSupport {
         private Closure<?> steps;
         private Closure<?> post;
         private boolean enabled = true;
+        private final Map<String, Object> variables;
+
+        Stage(Map<String, Object> variables) {
+            this.variables = variables;
+        }
 
         /** The steps. */
         public void steps(Closure<?> body) {
@@ -142,6 +147,16 @@ public final class Declarative extends GroovyObjectSupport {
 
         When(Stage stage) {
             this.stage = stage;
+        }
+
+        /** Runs the stage only for a pull request. */
+        public void changeRequest() {
+            stage.enabled = stage.variables.containsKey("CHANGE_ID");
+        }
+
+        /** Runs the stage only for this branch. */
+        public void branch(String name) {
+            stage.enabled = name.equals(stage.variables.get("BRANCH_NAME"));
         }
 
         /** Runs the stage only if the expression is true. */

@@ -13,6 +13,7 @@ import io.slipway.cli.deploy.BuildInfo;
 import io.slipway.cli.deploy.ReleaseOptions;
 import io.slipway.cli.deploy.Releaser;
 import io.slipway.cli.deploy.VariableOptions;
+import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.ClientException;
@@ -223,6 +224,13 @@ public final class ApplyCommand extends ApiCommand {
         try {
             applier.apply(plan, wipe);
         } catch (CommandException e) {
+            if (json() && e instanceof ReleaseProgress.Held held) {
+                terminal()
+                        .json(Json.object()
+                                .with("applied", false)
+                                .with("outcome", "held")
+                                .with("release", held.release()));
+            }
             throw new CommandException(
                     e.exitCode() == 2 ? 1 : e.exitCode(),
                     e.getMessage() + "\nThe earlier steps stay applied. Run it again to go on.");

@@ -1,7 +1,7 @@
 package io.slipway.cli.command;
 
 /** A command that failed. The message is for the user: what failed, why, and what to do. */
-public final class CommandException extends RuntimeException {
+public class CommandException extends RuntimeException {
     private final int exitCode;
 
     /** With exit code 1. */

@@ -71,12 +71,27 @@ public final class ReleaseProgress {
         return "'slipway release promote " + id + "' continues, 'slipway release abort " + id + "' rolls back";
     }
 
+    /** See {@link #held}. */
+    public static final class Held extends CommandException {
+        private final String release;
+
+        private Held(Release release) {
+            super(
+                    HELD,
+                    "release " + release.id() + " waits for a person: "
+                            + release.stage().map(Release.Stage::note).orElse("") + ".\n" + choices(release) + ".");
+            this.release = release.id();
+        }
+
+        /** Its id. */
+        public String release() {
+            return release;
+        }
+    }
+
     /** The end of a command that does not wait for a person. */
     public static CommandException held(Release release) {
-        return new CommandException(
-                HELD,
-                "release " + release.id() + " waits for a person: "
-                        + release.stage().map(Release.Stage::note).orElse("") + ".\n" + choices(release) + ".");
+        return new Held(release);
     }
 
     /** The end of a command whose release has ended, and is not live. */
