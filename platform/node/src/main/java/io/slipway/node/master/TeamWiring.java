@@ -81,6 +81,10 @@ record TeamWiring(SharedComponents shared, TeamVolumes volumes, TeamSandboxes sa
                         stays.add("The backups of these volumes stay, and only operators and admins can restore them: "
                                 + String.join(", ", backups) + ".");
                     }
+                    for (PathId registry : shared.logins().registries()) {
+                        stays.add("Its images stay in " + registry + ". A later team of this name "
+                                + (finalized ? "does not get them." : "can pull them."));
+                    }
                     return stays;
                 });
     }

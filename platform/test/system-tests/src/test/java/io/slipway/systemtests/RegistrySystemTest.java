@@ -81,6 +81,7 @@ class RegistrySystemTest {
                 List<String> digests = stagingIsPromoted();
                 anotherTeamCannotStartIt(engine, digests.get(1));
                 retentionFreesSpace(engine, digests);
+                aLaterTeamStartsNoImageOfAnEarlierOne();
                 aFailedRunIsAProblemAndDeletesNothing();
                 itServesWithTls(address);
             }
@@ -224,6 +225,22 @@ class RegistrySystemTest {
             assertThat(attempt("bank-ci", "app image /bank/web").exitCode()).isEqualTo(1);
             attempt("bank-ci", "app remove /bank/web --force --wait");
         }
+    }
+
+    private void aLaterTeamStartsNoImageOfAnEarlierOne() throws IOException {
+        push("bank-ci", "bank/web:old");
+        String deploy = "deploy --max-failures 1 -f " + app("/bank/web") + " --var image=" + registry + "/bank/web:old";
+        cli("bank-ci", deploy);
+        cli("bank-ci", "app remove /bank/web --wait");
+        Slipway.Outcome removed = cli("admin", "team remove bank");
+        assertThat(removed.out() + removed.err()).contains("Its images stay in /registry");
+        cli("admin", "team create bank --developer bank-ci");
+
+        Slipway.Outcome refused = attempt("bank-ci", deploy);
+        assertThat(refused.exitCode()).as("although the agent has a copy").isEqualTo(1);
+        assertThat(refused.out() + refused.err()).contains("manifest unknown");
+        cli("bank-ci", "app remove /bank/web --force --wait");
+        assertThat(api("admin", "GET", "_catalog").body()).containsPattern("removed_teams/bank/[^/]+/web");
     }
 
     private String container(String name, String image) {

@@ -61,13 +61,18 @@ public final class RegistryLogins {
         return PullLogin.of(path).map(this::configuration).orElseGet(() -> secrets.apply(path));
     }
 
+    /** The registries with rights by team. */
+    public List<PathId> registries() {
+        return apps.get().map(this::registries).orElse(List.of());
+    }
+
     private Optional<String> configuration(PullLogin login) {
         String user = RegistryKey.USER_PREFIX
                 + login.team()
                 + removals.apply(login.team())
                         .map(at -> "/" + at.toEpochMilli())
                         .orElse("");
-        return apps.get().map(this::registries).orElse(List.of()).stream()
+        return registries().stream()
                 .filter(app -> ofOperators.test(app) || app.segments().get(0).equals(login.team()))
                 .flatMap(app -> shared(app).stream())
                 .filter(shared -> shared.addresses().contains(login.registry()))
