@@ -2,11 +2,11 @@ package io.slipway.universe.registry;
 
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ record Store(Path root) {
             return false;
         }
         Files.createDirectories(target.getParent());
-        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        WholeFile.commit(source, target);
         return true;
     }
 
