@@ -3,7 +3,6 @@ package io.slipway.folders;
 import io.slipway.folders.ledger.Folder;
 import io.slipway.folders.ledger.FolderId;
 import io.slipway.folders.ledger.FolderRecord;
-import io.slipway.folders.ledger.FoldersCore;
 import io.slipway.folders.ledger.Ledger;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;

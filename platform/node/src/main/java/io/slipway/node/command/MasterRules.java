@@ -1,8 +1,8 @@
 package io.slipway.node.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.cli.definition.DefinitionRules;
 import io.slipway.cli.definition.Kind;
-import io.slipway.cli.validate.DefinitionRules;
 import io.slipway.client.json.Json;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.marathonapi.ApiError;

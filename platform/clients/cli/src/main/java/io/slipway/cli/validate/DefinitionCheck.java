@@ -4,6 +4,7 @@ import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.Finding;
 import io.slipway.cli.definition.ClusterCheck;
+import io.slipway.cli.definition.DefinitionRules;
 import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.FieldPath;
 import io.slipway.cli.definition.Kind;

@@ -1,5 +1,7 @@
-package io.slipway.folders.ledger;
+package io.slipway.folders;
 
+import io.slipway.folders.ledger.FolderRecord;
+import io.slipway.folders.ledger.Ledger;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
@@ -9,7 +11,7 @@ import java.util.function.Supplier;
 
 /** The folders in the log. Changed on its event loop only; any thread can read the {@link #ledger}. */
 @Since(level = 3, feature = "applying a folder")
-public final class FoldersCore implements Core<FolderRecord> {
+final class FoldersCore implements Core<FolderRecord> {
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the folders", "version")
             .with("changed", FolderRecord.Changed.class)
             .with("forgotten", FolderRecord.Forgotten.class)
@@ -20,7 +22,7 @@ public final class FoldersCore implements Core<FolderRecord> {
     private record Snapshot(List<FolderRecord.Changed> folders) {}
 
     /** The present state. */
-    public Ledger ledger() {
+    Ledger ledger() {
         return ledger;
     }
 

@@ -1,8 +1,15 @@
-package io.slipway.folders.ledger;
+package io.slipway.folders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.folders.ledger.Contents;
+import io.slipway.folders.ledger.Entry;
+import io.slipway.folders.ledger.FolderChange;
+import io.slipway.folders.ledger.FolderId;
+import io.slipway.folders.ledger.ObjectKey;
+import io.slipway.folders.ledger.Recording;
+import io.slipway.folders.ledger.Stamp;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.time.Instant;

@@ -1,6 +1,5 @@
-package io.slipway.cli.validate;
+package io.slipway.cli.definition;
 
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import java.util.List;
