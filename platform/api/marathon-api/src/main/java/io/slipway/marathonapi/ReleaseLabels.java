@@ -19,10 +19,13 @@ public final class ReleaseLabels {
     /** What the tags of the images meant at the release, as {@code name@digest} with spaces between them. */
     public static final String IMAGES = "SLIPWAY_RELEASE_IMAGES";
 
-    /** The labels that a build sets. */
-    public static final Set<String> OF_BUILD = Set.of(COMMIT, BUILD, ARTIFACT);
+    /** The app whose hosts this one gets when that is removed, which is after the release. */
+    public static final String REPLACES = "SLIPWAY_REPLACES";
 
-    public static final Set<String> ALL = Set.of(COMMIT, BUILD, ARTIFACT, IMAGES);
+    /** The labels that a build sets. */
+    public static final Set<String> OF_BUILD = Set.of(COMMIT, BUILD, ARTIFACT, REPLACES);
+
+    public static final Set<String> ALL = Set.of(COMMIT, BUILD, ARTIFACT, IMAGES, REPLACES);
 
     private ReleaseLabels() {}
 

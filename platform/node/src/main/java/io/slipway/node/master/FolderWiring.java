@@ -69,14 +69,15 @@ record FolderWiring(Master master, Scheduler scheduler, Jobs jobs, Secrets secre
                         : CompletableFuture.completedFuture(left));
     }
 
+    /** Without wiping, which would also delete named volumes outside the path that only these mount. */
     private CompletableFuture<?> removeWorkloads(Group root, PathId path) {
         if (root.group(path).isPresent()) {
-            return scheduler.api().deleteGroup(path, true, FORCED);
+            return scheduler.api().deleteGroup(path, false, FORCED);
         }
         if (root.pod(path).isPresent()) {
-            return scheduler.api().deletePod(path, true, FORCED);
+            return scheduler.api().deletePod(path, false, FORCED);
         }
-        return root.app(path).isPresent() ? scheduler.api().deleteApp(path, true, FORCED) : CompletableFuture.allOf();
+        return root.app(path).isPresent() ? scheduler.api().deleteApp(path, false, FORCED) : CompletableFuture.allOf();
     }
 
     private static Stream<String> tasks(MasterView view, PathId path) {

@@ -183,6 +183,12 @@ class ApplySystemTest {
         shell.run("mv db.yaml team; " + APPLY);
         shell.await("slipway app log /shop/db", row);
 
+        shell.run("sed -i s,/shop/db,/shop/store, team/db.yaml");
+        assertThat(shell.run(2, APPLY + "--prune")).contains("/shop/db has left the files, but still writes to");
+        shell.run("sed -i s,/shop/store,/shop/db, team/db.yaml; echo 'volumes: {/shop/rows: {}}' >team/rows.yaml");
+        shell.run("mv team/db.yaml .; " + APPLY + "--prune --wipe --yes; rm team/rows.yaml; mv db.yaml team; " + APPLY);
+        shell.await("slipway app log /shop/db", row);
+
         shell.run("mv team/db.yaml .");
         assertThat(shell.run(2, APPLY + "--prune --wipe"))
                 .contains("This deletes the data of", "last backup: none", "--yes");
@@ -202,6 +208,8 @@ class ApplySystemTest {
         try (Slipway cluster = cluster("first")) {
             TypedCommands shell = shell(cluster);
             TypedCommands.of(Checkout.path("docs/ci/apply.md")).forEach(shell::run);
+            shell.run("slipway auth token revoke $(slipway team show shop --json | grep -m1 -o '[0-9a-f]\\{32\\}')");
+            assertThat(shell.run("slipway apply cluster")).contains("it gets a new token", "1 changed");
             shell.run(TEAM + APPLY + """
 
                     slipway quota set jenkins --cpus 2
@@ -241,6 +249,7 @@ class ApplySystemTest {
                     slipway job add shop.pr-8.by-hand --cmd 'sleep 3600' --cpus 0.1 --mem 32
                     slipway job run shop.pr-8.by-hand
                     slipway volume create /shop/pr-8/unused
+                    sed -i 's,name: files,name: /shop/outside,' store/web.yaml
                     sed -i 's/3d/15s/' store/folder.yaml
                     slipway apply store --var env=pr-8 --preview
                     """);
@@ -259,7 +268,7 @@ class ApplySystemTest {
                     shell(cluster).run("slipway app list; slipway job list; slipway secret list; slipway volume list");
             assertThat(all)
                     .doesNotContain("pr-7", "pr-8")
-                    .contains("/shop/prod/web", "/shop/prod/files", "prod/session-key");
+                    .contains("/shop/prod/web", "/shop/prod/files", "/shop/outside", "prod/session-key");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
@@ -86,7 +87,25 @@ class ReleaseHostsSystemTest {
             assertThat(cli(0, "app history /web"))
                     .containsPattern("- +mem 32 -> 40")
                     .containsOnlyOnce("bbbb222");
+            aRenamedAppOfAFolderGetsTheHost();
         }
+    }
+
+    private void aRenamedAppOfAFolderGetsTheHost() throws IOException {
+        Path files = Files.createDirectory(folder.resolve("files"));
+        String quick = WEB.replace("sleep 7", "true");
+        Files.writeString(files.resolve("folder.yaml"), "folder: {name: all}");
+        Files.writeString(files.resolve("web.yaml"), quick.replace("/web", "/first"));
+        assertThat(cli(2, "apply " + files)).contains("does not get localhost while /web has it");
+        cli(0, "app remove /web --wait");
+        cli(0, "apply " + files);
+
+        Files.writeString(
+                files.resolve("web.yaml"), quick.replace("/web", "/second").replace("one", "renamed"));
+        assertThat(cli(0, "apply --prune " + files)).contains("1 created, 0 changed, 1 removed");
+
+        Await.until("the new app's answer", () -> get().equals("renamed"));
+        cli(0, "apply --dry-run " + files);
     }
 
     private void noRequestFailsWhileVersionsStartSlowlyOrEnd() throws IOException {

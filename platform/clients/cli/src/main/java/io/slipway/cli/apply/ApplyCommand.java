@@ -3,6 +3,7 @@ package io.slipway.cli.apply;
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.apply.kinds.Cluster;
 import io.slipway.cli.apply.kinds.ObjectKind;
+import io.slipway.cli.apply.kinds.OwnVolumes;
 import io.slipway.cli.apply.source.FolderReader;
 import io.slipway.cli.apply.source.Source;
 import io.slipway.cli.command.CommandException;
@@ -146,8 +147,7 @@ public final class ApplyCommand extends ApiCommand {
             if (options.dryRun()) {
                 exitCode = !plan.fits() ? DOES_NOT_FIT : plan.differs() ? DIFFERS : 0;
             } else {
-                confirm(plan, kinds);
-                apply(new Applier(log, cluster, kinds, records), plan);
+                apply(new Applier(log, cluster, kinds, records), plan, confirmed(plan, kinds, cluster));
             }
         } finally {
             cluster.warnings().forEach(text -> terminal().note("slipway: warning: " + text));
@@ -209,8 +209,21 @@ public final class ApplyCommand extends ApiCommand {
         }
     }
 
-    private void confirm(Plan plan, Kinds kinds) {
+    /** Returns the volumes that go with the pruned workloads. */
+    private OwnVolumes confirmed(Plan plan, Kinds kinds, Cluster cluster) {
+        OwnVolumes volumes = OwnVolumes.of(
+                cluster,
+                plan.removals().stream()
+                        .filter(any -> wipe)
+                        .flatMap(one ->
+                                kinds
+                                        .find(one.item().kind())
+                                        .orElseThrow()
+                                        .volumeUsers(one.item().id())
+                                        .stream())
+                        .toList());
         if (wipe && !plan.removals().isEmpty()) {
+            volumes.list();
             plan.removals()
                     .forEach(one -> kinds.find(one.item().kind())
                             .orElseThrow()
@@ -218,11 +231,13 @@ public final class ApplyCommand extends ApiCommand {
             String all = plan.removals().stream().map(Leftover::key).collect(Collectors.joining(", "));
             consent.require(context(), () -> "Delete " + all + " with their data?", "nothing was changed");
         }
+        return volumes;
     }
 
-    private void apply(Applier applier, Plan plan) {
+    private void apply(Applier applier, Plan plan, OwnVolumes volumes) {
         try {
             applier.apply(plan, wipe);
+            volumes.delete();
         } catch (CommandException e) {
             if (json() && e instanceof ReleaseProgress.Held held) {
                 terminal()

@@ -33,6 +33,10 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
         List<Declared> objects = source.objects().stream()
                 .filter(object -> isAllowed(object, errors))
                 .toList();
+        List<Leftover> leftovers = leftovers(rights);
+        leftovers.stream()
+                .filter(one -> one.item().kind().matches("app|pod") && one.fate() != Leftover.Fate.FORGET)
+                .forEach(one -> cluster.hasLeft(one.item().id(), one.fate() == Leftover.Fate.REMOVE));
         List<Step> steps = new ArrayList<>();
         for (ObjectKind kind : kinds.all()) {
             cluster.awaitRights(steps.stream()
@@ -62,7 +66,7 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
                         steps.stream()
                                 .filter(step -> !open.containsKey(step.object().key())))
                 .toList();
-        return new Plan(source, sorted, waves, leftovers(rights), forecast(sorted));
+        return new Plan(source, sorted, waves, leftovers, forecast(sorted));
     }
 
     /** To a caller without a role for the path, objects that are hidden would look missing. */

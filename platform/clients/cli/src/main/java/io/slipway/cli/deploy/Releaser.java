@@ -96,8 +96,8 @@ public record Releaser(Context context, SlipwayClient client, ReleaseOptions opt
     }
 
     /** Releases the apps and pods of several files together. */
-    public void release(String path, List<Json> apps) {
-        run(new Specification(path, apps, List.of()), List.of());
+    public void release(String path, List<Json> apps, List<Json> jobs) {
+        run(new Specification(path, apps, List.of()), jobs);
     }
 
     /** Releases a Compose project. */

@@ -3,6 +3,7 @@ package io.slipway.scheduler.hosts;
 import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.catalogue.Label;
 import io.slipway.marathonapi.catalogue.Labels;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The installations of edge at one time, and what they do with the hosts of apps. Immutable. */
 public final class Edges {
@@ -64,15 +66,24 @@ public final class Edges {
                 .toList();
     }
 
-    /** A renamed Compose service gets its host when its predecessor is removed, which is after the release. */
+    /** A renamed app or Compose service gets its host when its predecessor is removed, which is after the release. */
     boolean isHandedOver(HostRoute route, Collection<PathId> released) {
         Predicate<RunSpec> composed = app -> app.labels().containsKey(COMPOSE_LABEL);
-        return root.runSpec(route.app()).filter(composed).isPresent()
-                && root.group(route.app().parent()).stream()
-                        .flatMap(group -> group.apps().values().stream())
-                        .filter(other -> composed.test(other) && !released.contains(other.id()))
-                        .flatMap(other -> HostRoute.of(other).stream())
-                        .anyMatch(other -> other.claim().equals(route.claim()));
+        Optional<RunSpec> app = root.runSpec(route.app());
+        Stream<RunSpec> named = app.stream()
+                .flatMap(one -> Stream.of(
+                        one.labels().getOrDefault(ReleaseLabels.REPLACES, "").split(" ")))
+                .flatMap(id -> root.runSpec(PathId.absolute(id)).stream());
+        Stream<RunSpec> services = app
+                .filter(composed)
+                .flatMap(any -> root.group(route.app().parent()))
+                .stream()
+                .<RunSpec>flatMap(group -> group.apps().values().stream())
+                .filter(composed);
+        return Stream.concat(named, services)
+                .filter(other -> !released.contains(other.id()))
+                .flatMap(other -> HostRoute.of(other).stream())
+                .anyMatch(other -> other.claim().equals(route.claim()));
     }
 
     /** Whether an edge for this route reports. */

@@ -2,6 +2,7 @@ package io.slipway.scheduler.operations;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DataUse;
+import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
@@ -292,7 +293,10 @@ public final class VolumeOperations {
         List<String> left = new ArrayList<>();
         for (Known known : inventory().volumes()) {
             VolumeLocation volume = known.location();
-            if (volume.app().isWithin(path)) {
+            if (volume.names().isEmpty()
+                    ? volume.app().isWithin(path)
+                    : volume.names().stream()
+                            .allMatch(name -> NamedVolume.groupOf(name).isWithin(path))) {
                 left.add("the volume " + volume.title() + " on " + volume.hostname());
                 if (!volume.doomed() && !known.wanted() && known.tasks().isEmpty()) {
                     remove(volume);

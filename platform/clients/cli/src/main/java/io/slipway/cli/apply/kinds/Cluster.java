@@ -42,6 +42,9 @@ public final class Cluster {
     /** The secrets that are still to get a new value. */
     final Set<String> changing = new HashSet<>();
 
+    /** The apps and pods that have left the files, and whether this run removes them. */
+    final Map<String, Boolean> left = new TreeMap<>();
+
     private final Map<String, Object> read = new HashMap<>();
     private final Map<String, Folders.Item> recorded = new HashMap<>();
     private final Map<String, Json> notes = new HashMap<>();
@@ -101,6 +104,11 @@ public final class Cluster {
     /** All warnings so far. */
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /** Says that an app or pod has left the files. */
+    public void hasLeft(String id, boolean removed) {
+        left.put(id, removed);
     }
 
     /** Says whether a team or a policy of the folder is still to be applied. */
@@ -169,7 +177,7 @@ public final class Cluster {
         return once("logins", () -> client.hasFeature("auth"));
     }
 
-    private boolean declares(String key) {
+    boolean declares(String key) {
         return once(
                         "declared",
                         () -> source.objects().stream().map(Declared::key).collect(Collectors.toSet()))

@@ -192,11 +192,11 @@ final class ComposeKind extends ObjectKind {
     /** Other apps of its group stay. */
     @Override
     public void remove(String id, boolean wipe) {
-        services(id).forEach(app -> cluster.await(client.apps().remove(app, cluster.force(), wipe), List.of()));
+        services(id).forEach(app -> cluster.await(client.apps().remove(app, cluster.force(), false), List.of()));
     }
 
     @Override
-    public void listData(String id) {
-        cluster.guard().wiping(id, services(id));
+    public List<String> volumeUsers(String id) {
+        return services(id);
     }
 }

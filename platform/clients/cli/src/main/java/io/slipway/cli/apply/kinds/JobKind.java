@@ -97,6 +97,11 @@ final class JobKind extends ObjectKind {
     }
 
     @Override
+    public List<String> volumeUsers(String id) {
+        return List.of(path(id, Json.MISSING));
+    }
+
+    @Override
     public String path(String id, Json json) {
         return "/" + id.replace('.', '/');
     }

@@ -82,6 +82,11 @@ public abstract class ObjectKind {
     /** Tells the user which volumes removing it with its data would delete. */
     public void listData(String id) {}
 
+    /** Its apps, pods or job, by their paths, if {@link OwnVolumes} has to delete their data. */
+    public List<String> volumeUsers(String id) {
+        return List.of();
+    }
+
     /** The ids of the objects that must be applied before it, if the folder has them. */
     public List<String> after(Declared object) {
         return object.json().get("after").texts();

@@ -126,7 +126,28 @@ final class SecretKind extends ObjectKind {
                 && !notes.get("source").equals(cluster.notes(object.key()).get("source"));
         boolean ends = expires.filter(cluster.context.clock().now().plus(RENEWAL)::isAfter)
                 .isPresent();
-        return other || ends ? step.with(Step.Action.UPDATE).noting(List.of("it gets a new token")) : step;
+        return other || ends || isRevoked(object, notes.get("token").text(""))
+                ? step.with(Step.Action.UPDATE).noting(List.of("it gets a new token"))
+                : step;
+    }
+
+    /** Only owners and admins see tokens; for others it counts as valid. */
+    private boolean isRevoked(Declared object, String id) {
+        String uid = object.json().get("tokenOf").text("");
+        try {
+            if (id.isEmpty()) {
+                return false;
+            }
+            Json visible = uid.startsWith("ci:")
+                    ? client.teams().get(after(object).get(0)).json().get("accounts")
+                    : Json.array(client.accounts().tokens(true));
+            return visible.isArray() && texts(visible).noneMatch(id::equals);
+        } catch (ClientException e) {
+            if (e.status() == 403) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Also those that an interrupted run has left with the old value. */
@@ -181,6 +202,7 @@ final class SecretKind extends ObjectKind {
         long now = cluster.context.clock().now().toEpochMilli();
         Json token = client.accounts()
                 .newToken("apply-" + now, "366d", object.json().get("tokenOf").text());
+        cluster.note(object.key(), "token", token.get("id").text(""));
         cluster.note(object.key(), "expires", token.get("expires").text(""));
         return token.get("token").text("");
     }

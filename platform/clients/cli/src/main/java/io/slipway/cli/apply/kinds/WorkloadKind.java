@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 final class WorkloadKind extends ObjectKind {
     private static final String JOBS = "releaseJobs";
     private static final Pattern NO_DEPENDENCY = Pattern.compile(" depends on (\\S+), which does not exist");
+    private static final String REFUSED = "; the release would be refused";
+    private static final int ASSIGNED_MIN = 10_000;
+    private static final int ASSIGNED_MAX = 20_000;
     private static final int COMPARED_AT_ONCE = 1000;
     private static final int RELEASED_AT_ONCE = 50;
     private static final ReleasePolicy PLAIN =
@@ -68,7 +72,7 @@ final class WorkloadKind extends ObjectKind {
 
     @Override
     Json wanted(Declared object, Json present) {
-        return object.json().with(JOBS, Json.MISSING);
+        return new Succession(cluster).labelled(object.json().with(JOBS, Json.MISSING));
     }
 
     private List<Json> members(Collection<Declared> objects) {
@@ -121,6 +125,7 @@ final class WorkloadKind extends ObjectKind {
                     .values()
                     .forEach(one ->
                             cluster.requireSecret(object, one.get("source").text("")));
+            new Succession(cluster).refuseSecondWriter(object);
         } catch (CommandException e) {
             errors.add(String.valueOf(e.getMessage()));
         }
@@ -135,10 +140,11 @@ final class WorkloadKind extends ObjectKind {
     private boolean compare(List<Declared> batch, List<Step> steps, List<String> errors) {
         try {
             ReleasePlan plan = cluster.releaser.preview(members(batch), PLAIN, cluster.apps());
-            plan.warnings().stream().filter(text -> !isResolved(text)).forEach(cluster::warn);
+
             Map<String, ReleasePlan.AppChange> changes = new HashMap<>();
             plan.changes().forEach(change -> changes.put(change.id(), change));
             batch.forEach(one -> steps.add(step(one, Objects.requireNonNull(changes.get(one.id()), one.id()))));
+            plan.warnings().stream().filter(text -> !isResolved(text)).forEach(text -> report(text, steps, errors));
             return true;
         } catch (ClientException e) {
             if (e.status() / 100 != 4 || e.status() == 401) {
@@ -164,8 +170,29 @@ final class WorkloadKind extends ObjectKind {
         }
     }
 
-    /** Whether a warning is about a dependency that the folder brings. */
+    /** Outside a dry run, the release itself prints its warnings. */
+    private void report(String warning, List<Step> steps, List<String> errors) {
+        Optional<Step> refused = steps.stream()
+                .filter(step -> warning.endsWith(REFUSED) && step.action().changes())
+                .filter(step -> warning.startsWith(step.object().id() + " does not get "))
+                .findFirst();
+        if (refused.isPresent()) {
+            errors.add(refused.get()
+                    .object()
+                    .placed(warning.replace(REFUSED, "")
+                            + "; choose another host, or add --prune if that app has left the files"));
+        } else if (cluster.isDryRun()) {
+            cluster.warn(warning);
+        }
+    }
+
+    /** Whether a warning is about something that the folder brings. */
     private boolean isResolved(String warning) {
+        if (warning.endsWith("edge is not installed")) {
+            return cluster.source
+                    .of("package")
+                    .anyMatch(one -> one.json().get("package").text("").equals("edge"));
+        }
         Matcher missing = NO_DEPENDENCY.matcher(warning);
         return missing.find()
                 && cluster.source.objects().stream()
@@ -275,10 +302,13 @@ final class WorkloadKind extends ObjectKind {
         for (List<Declared> release : releases) {
             SourceFile first = release.get(0).file();
             cluster.releaser.use(first.release());
-            if (byFile(release.stream()).size() == 1) {
+            if (byFile(release.stream()).size() == 1 && cluster.left.isEmpty()) {
                 cluster.releaser.release(first.definition(), null);
             } else {
-                cluster.releaser.release(cluster.source.path(), members(release));
+                cluster.releaser.release(
+                        release.size() == 1 ? release.get(0).id() : cluster.source.path(),
+                        members(release),
+                        release.get(0).json().get(JOBS).items());
             }
             release.stream()
                     .flatMap(one -> Stream.ofNullable(open.remove(one.key())))
@@ -313,24 +343,47 @@ final class WorkloadKind extends ObjectKind {
     @Override
     public Map<String, Json> export() {
         Map<String, Json> all = new TreeMap<>(all());
+        all.replaceAll((id, app) -> withoutAssignedPorts(app));
         all.replaceAll((id, app) -> isSet(app.get("autoscale"))
                 ? app.with("instances", Json.MISSING).with("scaling", Json.MISSING)
                 : app);
         return all;
     }
 
+    /** Another cluster may have given an assigned port to another app. Those that clients reach at edge stay. */
+    private static Json withoutAssignedPorts(Json app) {
+        Json labels = app.get("labels");
+        if (app.get("requirePorts").flag(false)
+                || (isSet(labels.get("HAPROXY_GROUP")) && !isSet(labels.get("HAPROXY_0_VHOST")))) {
+            return app;
+        }
+        Json own = free(app, "portDefinitions", "port");
+        return app.get("container").isObject()
+                ? own.with("container", free(app.get("container"), "portMappings", "servicePort"))
+                : own;
+    }
+
+    private static Json free(Json holder, String list, String field) {
+        List<Json> ports = holder.get(list).items().stream()
+                .map(port -> port.get(field).number(0) >= ASSIGNED_MIN
+                                && port.get(field).number(0) <= ASSIGNED_MAX
+                        ? port.with(field, 0)
+                        : port)
+                .toList();
+        return ports.isEmpty() ? holder : holder.with(list, Json.array(ports));
+    }
+
+    /** Its data is left to {@link OwnVolumes}. */
     @Override
     public void remove(String id, boolean wipe) {
         boolean pod = new App(present(id)).isPod();
         cluster.await(
-                pod
-                        ? client.pods().remove(id, cluster.force(), wipe)
-                        : client.apps().remove(id, cluster.force(), wipe),
+                pod ? client.pods().remove(id, cluster.force()) : client.apps().remove(id, cluster.force(), false),
                 List.of());
     }
 
     @Override
-    public void listData(String id) {
-        cluster.guard().wiping(id, List.of(id));
+    public List<String> volumeUsers(String id) {
+        return List.of(id);
     }
 }
