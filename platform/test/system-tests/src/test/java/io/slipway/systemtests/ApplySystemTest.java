@@ -106,7 +106,7 @@ class ApplySystemTest {
 
     private static void deployNamesOrphans(TypedCommands shell) {
         shell.run("""
-                printf 'id: /shop/g\\napps: [{id: worker, cmd: x, instances: 0}]\\n' >group.yaml
+                printf 'id: /shop/g\\napps: [{id: worker, cmd: exit, instances: 0}]\\n' >group.yaml
                 slipway deploy -f group.yaml
                 sed -i s/worker/consumer/ group.yaml
                 """);
@@ -249,8 +249,8 @@ class ApplySystemTest {
                     slipway job add shop.pr-8.by-hand --cmd 'sleep 3600' --cpus 0.1 --mem 32
                     slipway job run shop.pr-8.by-hand
                     slipway volume create /shop/pr-8/unused
-                    sed -i 's,name: files,name: /shop/outside,' store/web.yaml
-                    sed -i 's/3d/15s/' store/folder.yaml
+                    sed 's,name: files,name: /shop/outside,; s,/web,/other,' store/web.yaml >store/other.yaml
+                    sed -i 's/3d/30s/' store/folder.yaml
                     slipway apply store --var env=pr-8 --preview
                     """);
             cluster.kill();

@@ -140,7 +140,7 @@ public final class ApplyCommand extends ApiCommand {
         Plan plan =
                 new Planner(client(), cluster, kinds, records).plan(new Leftover.Rights(prune, wipe, options.force()));
         checkRecords(records, plan);
-        PlanReport report = new PlanReport(plan, showsEnv);
+        PlanReport report = new PlanReport(plan, showsEnv, options.dryRun());
         report.lines().stream().filter(any -> !json() || !options.dryRun()).forEach(log::line);
         review(plan);
         try {

@@ -1,6 +1,7 @@
 package io.slipway.cli.apply;
 
 import io.slipway.cli.apply.kinds.Step;
+import io.slipway.cli.deploy.Releaser;
 import io.slipway.client.Capacity;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
@@ -13,8 +14,25 @@ import java.util.stream.Stream;
  * A plan for people and for programs. Pure.
  *
  * @param showsEnv whether values that may be passwords are shown
+ * @param showsFiles the same for the changed lines of config files
  */
-record PlanReport(Plan plan, boolean showsEnv) {
+record PlanReport(Plan plan, boolean showsEnv, boolean showsFiles) {
+    private List<String> notes(Step step) {
+        List<String> notes = new ArrayList<>(step.notes());
+        if (showsFiles && step.action() == Step.Action.UPDATE) {
+            String id = step.object().id();
+            if (step.object().kind().equals("compose")) {
+                step.before()
+                        .fields()
+                        .forEach((name, app) -> notes.addAll(Releaser.fileLines(
+                                id + "/" + name, app, step.after().get(name))));
+            } else {
+                notes.addAll(Releaser.fileLines(id, step.before(), step.after()));
+            }
+        }
+        return notes;
+    }
+
     private Stream<Step> shown() {
         return plan.steps().stream().filter(step -> step.action() != Step.Action.NONE || !step.compared());
     }
@@ -33,7 +51,7 @@ record PlanReport(Plan plan, boolean showsEnv) {
                     + (step.action() == Step.Action.WAIT ? ", not rolled out yet" : "") + restarts);
             step.differences()
                     .forEach(one -> lines.add("    " + one.shown(showsEnv).inWords(isNew)));
-            step.notes().forEach(note -> lines.add("    " + note));
+            notes(step).forEach(note -> lines.add("    " + note));
         });
         for (Leftover one : plan.leftovers()) {
             if (one.fate() == Leftover.Fate.REMOVE) {
@@ -103,7 +121,7 @@ record PlanReport(Plan plan, boolean showsEnv) {
                 .with("compared", step.compared())
                 .with("differences", Json.array(differences))
                 .with("restarts", Json.texts(step.restarts()))
-                .with("notes", Json.texts(step.notes()));
+                .with("notes", Json.texts(notes(step)));
     }
 
     private static Json row(String kind, String id, String file, Enum<?> action) {

@@ -50,7 +50,8 @@ record ReviewedPlan(Json json) {
     /** Only the values that change count, so autoscaling does not. Any other change by hand is one of these. */
     private static String state(Step step) {
         return Declared.digest(
-                step.differences().stream().map(one -> one.inWords(false)).toList() + " " + step.restarts());
+                step.differences().stream().map(one -> one.inWords(false)).toList() + " " + step.restarts()
+                        + step.notes());
     }
 
     /** How the present plan departs from this one; empty if it may be applied. */

@@ -115,7 +115,11 @@ class PlanningTest {
         ReviewedPlan plan = reviewed("one", web, change("secret key", "{}", "{}", false));
         Step scaled = change("app /web", "{'mem':1,'instances':5}", "{'mem':2,'instances':5}", true);
 
+        Step moved = new Step(
+                web.object(), web.action(), web.before(), web.after(), List.of(), List.of("a tag has moved"), true);
+
         assertThat(plan.objections(reviewed("one", scaled))).isEmpty();
+        assertThat(plan.objections(reviewed("one", moved))).containsExactly("app /web would change in another way");
         assertThat(plan.objections(reviewed("one", web, change("secret key", "{}", "{}", true))))
                 .isEmpty();
         assertThat(plan.objections(reviewed("two", web))).containsExactly("it is for another cluster: one");

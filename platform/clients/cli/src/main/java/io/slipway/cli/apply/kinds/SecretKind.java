@@ -69,7 +69,7 @@ final class SecretKind extends ObjectKind {
         }
         return switch (source) {
             case "sops" -> withRestarts(encrypted(object, step));
-            case "tokenOf" -> withRestarts(exists ? token(object, step) : step);
+            case "tokenOf" -> withRestarts(permitted(exists ? token(object, step) : step));
             default -> step;
         };
     }
@@ -129,6 +129,22 @@ final class SecretKind extends ObjectKind {
         return other || ends || isRevoked(object, notes.get("token").text(""))
                 ? step.with(Step.Action.UPDATE).noting(List.of("it gets a new token"))
                 : step;
+    }
+
+    /** A leaked token must not be able to prolong itself, so the masters give none to an API token. */
+    private Step permitted(Step step) {
+        if (!step.action().changes()
+                || !cluster.once("caller", client.accounts()::whoami)
+                        .get("api_token")
+                        .flag(false)) {
+            return step;
+        }
+        String why = "an API token cannot create its token; apply this once after 'slipway auth login'";
+        if (!cluster.isDryRun()) {
+            throw step.object().wrong(why);
+        }
+        cluster.warn(step.object().placed(why));
+        return step;
     }
 
     /** Only owners and admins see tokens; for others it counts as valid. */

@@ -251,11 +251,7 @@ final class WorkloadKind extends ObjectKind {
         return Step.between(object, form(change.before()), form(change.after()))
                 .with(Step.Action.UPDATE)
                 .restarting(change.action().equals("restart") ? List.of(change.id()) : List.of())
-                .noting(change.reasons())
-                .noting(
-                        cluster.isDryRun()
-                                ? Releaser.fileLines(change.id(), change.before(), change.after())
-                                : List.of());
+                .noting(change.reasons());
     }
 
     private ReleasePolicy policy(List<Declared> file) {
