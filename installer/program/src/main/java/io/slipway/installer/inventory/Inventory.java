@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param network the settings of the container network that the file has
  * @param docker the engine to install on the agents; empty for none
  * @param buildah whether to install it on the agents
+ * @param dockerRegistry the same for the program that the package {@code registry} runs
  */
 public record Inventory(
         String clusterName,
@@ -47,6 +48,7 @@ public record Inventory(
         List<String> resolvers,
         Optional<Docker> docker,
         boolean buildah,
+        boolean dockerRegistry,
         Optional<Names> names,
         NetworkSettings network) {
     /** The installer's service account in clusters with a login. */
@@ -135,6 +137,7 @@ public record Inventory(
                 resolvers,
                 docker,
                 buildah,
+                dockerRegistry,
                 users,
                 network);
     }

@@ -139,6 +139,7 @@ public final class InventoryReader {
                 texts(Key.RESOLVERS, "an IP address", Addresses::isIp),
                 docker(),
                 flag(Key.BUILDAH).orElse(false),
+                flag(Key.DOCKER_REGISTRY).orElse(false),
                 flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
                 network());
     }

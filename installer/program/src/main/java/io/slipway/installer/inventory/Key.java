@@ -136,6 +136,13 @@ public enum Key {
             "`false`",
             "Whether to install buildah and runc on the agents, from the packages of their system, so that teams can"
                     + " build images. `uninstall` leaves them."),
+    DOCKER_REGISTRY(
+            "docker-registry",
+            "",
+            "true or false",
+            "`false`",
+            "Whether to install this package of Debian and Ubuntu on the agents, with its service off, for a registry"
+                    + " with rights by team. `uninstall` leaves it."),
     DNS(
             "dns",
             "",

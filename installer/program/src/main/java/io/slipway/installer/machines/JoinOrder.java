@@ -114,6 +114,7 @@ public record JoinOrder(
                 hosts.resolvers(),
                 hosts.docker(),
                 hosts.buildah(),
+                false, // a registry needs a machine that stays
                 hosts.names(),
                 usual.network());
     }

@@ -66,6 +66,9 @@ public final class DesiredState {
             if (inventory.buildah()) {
                 items.add(new Item.Buildah());
             }
+            if (inventory.dockerRegistry()) {
+                items.add(new Item.DockerRegistry());
+            }
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
         items.add(new Item.Resolver(inventory.dns() ? nameServers(node) : List.of()));

@@ -269,6 +269,34 @@ public sealed interface Item {
         }
     }
 
+    /** The program of Distribution, without the service that its package would start. */
+    record DockerRegistry() implements Item {
+        @Override
+        public Kind kind() {
+            return Kind.ENGINE;
+        }
+
+        @Override
+        public String name() {
+            return "docker-registry";
+        }
+
+        @Override
+        public String fingerprint() {
+            return "installed";
+        }
+
+        @Override
+        public String look() {
+            return "look_registry";
+        }
+
+        @Override
+        public String make() {
+            return "make_registry " + Layout.PROXY;
+        }
+    }
+
     /**
      * The name servers that a host asks first.
      *

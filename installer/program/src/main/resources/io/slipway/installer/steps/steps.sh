@@ -213,6 +213,20 @@ make_buildah() ( # PROXY_FILE
   exit 1
 )
 
+has_registry() { command -v docker-registry >/dev/null 2>&1; }
+look_registry() { if has_registry; then echo installed; else echo absent; fi; }
+make_registry() ( # PROXY_FILE: the package would start a registry of its own, at port 5000 of all addresses
+  if [ -f "$R$1" ]; then set -a; . "$R$1"; set +a; fi
+  has_registry && exit 0
+  if command -v apt-get >/dev/null 2>&1; then
+    systemctl mask docker-registry.service && apt-get -q update &&
+      DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 --no-remove install docker-registry
+  fi </dev/null
+  has_registry && exit 0
+  echo "cannot install docker-registry from the packages of this system; install Distribution yourself, and remove 'docker-registry: true'" >&2
+  exit 1
+)
+
 # The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
 resolv=$R/etc/resolv.conf
 resolv_before=$R/etc/resolv.conf.before-slipway

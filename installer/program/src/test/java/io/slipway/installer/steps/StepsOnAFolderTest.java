@@ -452,6 +452,31 @@ class StepsOnAFolderTest {
     }
 
     @Test
+    void installsTheRegistrysProgramWithItsServiceMaskedAndRestartsNothing() throws IOException {
+        String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\n";
+        perform(plan(desired(yaml, archive)), archive);
+        List<Item> wanted = desired(yaml + "docker-registry: true", archive);
+        assertThat(wanted).contains(new Item.DockerRegistry());
+        assertThat(plan(wanted)).extracting(step -> step.item().name()).doesNotContain(Layout.unit("agent"));
+        Path programs = Files.createDirectory(folder.resolve("programs"));
+        String script = """
+                PATH=%1$s; systemctl() { echo "$*"; }
+                printf '#!/bin/sh\\necho "$*"; [ $2 = update ] || /bin/cp %%s %1$s' "%2$s" >%1$s/apt-get
+                /bin/chmod +x %1$s/apt-get; look_registry; %3$s; look_registry""";
+        Scripts scripts = new Scripts(root.toString(), TIMEOUT);
+        Path program = Files.copy(Path.of("/bin/sh"), folder.resolve("docker-registry"));
+        String make = new Item.DockerRegistry().make();
+
+        assertThat(host.run(scripts.plain(script.formatted(programs, "missing", make)), TIMEOUT)
+                        .err())
+                .contains("cannot install docker-registry from the packages");
+        assertThat(host.run(scripts.plain(script.formatted(programs, program, make)), TIMEOUT)
+                        .out())
+                .startsWith("absent\nmask docker-registry.service\n-q update\n")
+                .endsWith("--no-remove install docker-registry\ninstalled\n");
+    }
+
+    @Test
     void theEngineIsInstalledThroughTheProxy() throws IOException {
         perform(
                 plan(desired(
