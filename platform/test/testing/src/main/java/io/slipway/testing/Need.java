@@ -27,6 +27,9 @@ public enum Need {
     DNS_CLIENTS("dig and host (apt-get install bind9-dnsutils bind9-host)", programs("dig", "host")),
     DOCKER("Docker (apt-get install docker.io iptables)", programs("dockerd", "docker", "iptables")),
     GIT("Git (apt-get install git)", programs("git")),
+    GITEA(
+            "Gitea (micromamba create -p /opt/gitea --override-channels -c conda-forge gitea)",
+            programs("/opt/gitea/bin/gitea")),
     GLEWLWYD(
             "Glewlwyd (.ci/glewlwyd)",
             programs("sqlite3") + " && \"$HOME/.cache/glewlwyd/usr/bin/glewlwyd\" --version"),
