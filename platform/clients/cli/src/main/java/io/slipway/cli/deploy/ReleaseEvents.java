@@ -100,7 +100,7 @@ final class ReleaseEvents {
 
     private static String state(App app, Task task) {
         return switch (task.state()) {
-            case "TASK_STAGING", "TASK_STARTING" -> "is starting on " + task.host() + activity(task);
+            case "TASK_STAGING", "TASK_STARTING" -> "is starting on " + task.host() + activity(task.message());
             case "TASK_RUNNING" -> running(app, task);
             case "TASK_KILLING" -> "is stopping";
             case "TASK_UNREACHABLE" -> "is unreachable: " + task.host() + " does not respond";
@@ -108,9 +108,10 @@ final class ReleaseEvents {
         };
     }
 
-    private static String activity(Task task) {
-        int colon = task.message().indexOf(':');
-        return colon <= 0 ? "" : ", " + task.message().substring(0, colon);
+    /** What a starting task does, without its progress. */
+    static String activity(String message) {
+        int colon = message.indexOf(": ");
+        return colon <= 0 ? "" : ", " + message.substring(0, colon);
     }
 
     private static String running(App app, Task task) {
