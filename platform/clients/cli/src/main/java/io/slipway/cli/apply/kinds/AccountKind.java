@@ -7,11 +7,13 @@ import io.slipway.runtime.id.Ids;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** Users and service accounts. Roles for a whole team are left to that team. */
 final class AccountKind extends ObjectKind {
     private static final int PASSWORD_BYTES = 20;
+    private static final String INSTALLER = "slipway-installer";
 
     AccountKind(Cluster cluster) {
         super("account", cluster);
@@ -32,6 +34,14 @@ final class AccountKind extends ObjectKind {
                 user -> only(user, "description")
                         .with("publicKey", user.get("public_key"))
                         .with("roles", sorted(roles(user))));
+    }
+
+    /** Each installed cluster has its own account for the installer, with its own key. */
+    @Override
+    public Map<String, Json> export() {
+        Map<String, Json> all = new TreeMap<>(all());
+        all.remove(INSTALLER);
+        return all;
     }
 
     private List<String> roles(Json user) {
