@@ -75,6 +75,14 @@ record Gitea(TestHost host) {
         return opened.path("number").asInt();
     }
 
+    /** Forks the repository, adds a file there, and returns the name of that branch for a pull request. */
+    String branchOfAFork() {
+        post("orgs", "{'username':'others'}");
+        post("repos/ann/store/forks", "{'organization':'others'}");
+        post("repos/others/store/contents/NOTE", "{'content':'aGk=','new_branch':'note'}");
+        return "others:note";
+    }
+
     /** Gitea refuses that while it still looks for conflicts. */
     void merge(int number) {
         String merge = curl("repos/ann/store/pulls/" + number + "/merge", "{'Do':'merge'}");

@@ -69,22 +69,22 @@ class InstallDeliveryTest {
     @Test
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void aPullRequestReachesProductionAndTheClusterCanBeMadeAgain() throws Exception {
-            prepareHosts();
-            install();
-            applyTheAdminsFolder();
-            hosts.get(1)
-                    .script(BASE_IMAGE.formatted(
-                            registry, admin.door().variables().get("SLIPWAY_TOKEN")));
-            connectGitea();
+        prepareHosts();
+        install();
+        applyTheAdminsFolder();
+        hosts.get(1)
+                .script(BASE_IMAGE.formatted(registry, admin.door().variables().get("SLIPWAY_TOKEN")));
+        connectGitea();
 
-            git("init -q -b main", "add .", "commit -qm Store", "push -q " + gitea.remote() + " main");
-            job.succeeded(1);
-            assertThat(visit(PRODUCTION)).isEqualTo("Welcome, visitor 1");
+        git("init -q -b main", "add .", "commit -qm Store", "push -q " + gitea.remote() + " main");
+        job.succeeded(1);
+        assertThat(visit(PRODUCTION)).isEqualTo("Welcome, visitor 1");
 
-            int pullRequest = aPullRequestGetsAPreview();
-            theMergeLosesNoRequest(pullRequest);
-            thePreviewIsGone(pullRequest);
-            anExportMakesTheSameCluster();
+        int pullRequest = aPullRequestGetsAPreview();
+        theMergeLosesNoRequest(pullRequest);
+        thePreviewIsGone(pullRequest);
+        aForkGetsNoPreview();
+        anExportMakesTheSameCluster();
     }
 
     private void prepareHosts() {
@@ -197,6 +197,12 @@ class InstallDeliveryTest {
     private void thePreviewIsGone(int number) {
         assertThat(leftovers(number)).isEmpty();
         assertThat(visit("pr-" + number + ".shop.example.com")).matches("HTTP/1.. (404|503) .*");
+    }
+
+    private void aForkGetsNoPreview() {
+        int number = gitea.openPullRequest(gitea.branchOfAFork());
+        assertThat(job.succeeded(6)).contains("from a fork");
+        assertThat(leftovers(number)).isEmpty();
     }
 
     /** The lines of lists that name a preview. */
