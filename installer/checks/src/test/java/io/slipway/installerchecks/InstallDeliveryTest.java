@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
     Need.SOPS
 })
 @LongTest(
-        seconds = 900,
+        seconds = 660,
         guards = {"delivery", "folders", "registry", "jenkins-agents"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallDeliveryTest {
