@@ -38,6 +38,11 @@ public final class Folders {
             return json.at("applied", "commit").text();
         }
 
+        /** Whether the last run goes on or has failed, so that its commit is not live. */
+        public boolean isUnfinished() {
+            return json.get("unfinished").flag(false);
+        }
+
         /** Empty unless it is a preview. */
         public Optional<Instant> expires() {
             return json.at("preview", "expires").text().map(Instant::parse);

@@ -90,6 +90,7 @@ public final class FoldersApi implements HttpHandler {
             String name,
             String path,
             Stamp applied,
+            boolean unfinished,
             Optional<Preview> preview,
             List<String> left,
             List<ObjectRow> objects) {}
@@ -165,7 +166,13 @@ public final class FoldersApi implements HttpHandler {
                         .toList();
                 if (!objects.isEmpty() || (id.group().isWithin(within) && sees(sight, id.group()))) {
                     rows.add(new FolderRow(
-                            id.name(), id.path(), folder.applied(), folder.preview(), folders.left(id), objects));
+                            id.name(),
+                            id.path(),
+                            folder.applied(),
+                            folder.unfinished(),
+                            folder.preview(),
+                            folders.left(id),
+                            objects));
                 }
             }
             rows.sort(Comparator.comparing(FolderRow::path).thenComparing(FolderRow::name));
@@ -190,7 +197,9 @@ public final class FoldersApi implements HttpHandler {
         return contents.fingerprint(entry.key())
                 .map(now -> now.equals(Contents.ABSENT)
                         ? "removed"
-                        : entry.fingerprint().orElse(now).equals(now) ? "applied" : "changed")
+                        : entry.fingerprint().orElse(now).equals(now)
+                                ? "applied"
+                                : entry.claimed() ? "applying" : "changed")
                 .orElse("unchecked");
     }
 

@@ -54,6 +54,7 @@ final class FoldersCore implements Core<FolderRecord> {
                 .map(one -> new FolderRecord.Changed(
                         one.id(),
                         one.applied(),
+                        one.unfinished(),
                         one.preview(),
                         List.copyOf(one.entries().values()),
                         List.of()))

@@ -42,7 +42,7 @@ class RecordingTest {
             }
         };
         FolderChange change =
-                new FolderChange(NOW.commit(), Optional.empty(), preview, List.of(items), List.of(), takeOver);
+                new FolderChange(NOW.commit(), Optional.empty(), preview, List.of(items), List.of(), takeOver, false);
         core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, NOW, contents).decide())));
     }
 

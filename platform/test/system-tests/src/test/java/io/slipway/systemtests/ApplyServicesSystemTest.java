@@ -22,6 +22,7 @@ class ApplyServicesSystemTest {
     private static final String APPLY = "slipway apply data ";
     private static final String FILES = """
             mkdir data
+            printf 'id: /web\\ncmd: exit\\ninstances: 0\\ndependencies: [/db]\\n' >data/web.yaml
             cat >data/folder.yaml <<'END'
             folder: {name: data}
             connectors:
@@ -54,11 +55,13 @@ class ApplyServicesSystemTest {
     void servicesAndTheirPartsFollowTheFiles() {
         try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:4;mem:6144;disk:40000")) {
             TypedCommands shell = new TypedCommands(folder, cluster.environment());
-            assertThat(shell.run(FILES + APPLY)).contains("7 created").doesNotContain("another value");
+            assertThat(shell.run(FILES + APPLY))
+                    .contains("8 created")
+                    .doesNotContain("another value", "does not exist");
             shell.run("echo kept | slipway service kafka topic produce orders");
             shell.run("slipway service db shell -- -c 'CREATE TABLE kept (id int)'");
             List<String> tasks = cluster.json("/v2/tasks").findValuesAsText("id");
-            assertThat(shell.run(APPLY)).contains("7 unchanged");
+            assertThat(shell.run(APPLY)).contains("8 unchanged");
 
             shell.run("sed -i 's/partitions: 2/partitions: 1/' data/folder.yaml");
             assertThat(shell.run(2, APPLY)).contains("cannot remove any");

@@ -157,9 +157,12 @@ class ApplySystemTest {
         assertThat(shell.run(2, APPLY + "--prune")).contains("web.yaml:1", "slipway policy allow");
         shell.run("sed 's/exec sleep 3600/exit 1/' good >team/web.yaml");
         assertThat(shell.run(4, APPLY + "--prune --max-failures 1")).contains("rolled back");
+        assertThat(shell.run("slipway folder list")).contains("not finished");
         shell.run("slipway job show shop.report; mv job.yaml team; mv good team/web.yaml");
         assertThat(tasks(cluster)).containsAnyElementsOf(before);
-        assertThat(shell.run(APPLY)).contains(NOTHING);
+        assertThat(shell.run(APPLY + "&& slipway folder list"))
+                .contains(NOTHING)
+                .doesNotContain("not finished");
     }
 
     private static void goesOnAfterAKill(TypedCommands shell) {
@@ -210,6 +213,16 @@ class ApplySystemTest {
             TypedCommands.of(Checkout.path("docs/ci/apply.md")).forEach(shell::run);
             shell.run("slipway auth token revoke $(slipway team show shop --json | grep -m1 -o '[0-9a-f]\\{32\\}')");
             assertThat(shell.run("slipway apply cluster")).contains("it gets a new token", "1 changed");
+            shell.run("""
+                    echo 'teams: {lab: {}}' >cluster/lab.yaml; slipway apply cluster; rm cluster/lab.yaml
+                    mkdir lab
+                    printf 'folder: {name: lab, path: /lab}\\nsecrets: {lab/key: {generate: true}}' >lab/a.yaml
+                    slipway apply lab
+                    """);
+            assertThat(shell.run("slipway apply cluster --prune --wipe --yes"))
+                    .contains("the folder 'lab' has the secret lab/key");
+            assertThat(shell.run(6, "slipway folder forget /lab lab; slipway apply cluster --prune --wipe --dry-run"))
+                    .contains("- team lab", "This deletes the secret lab/key");
             shell.run(TEAM + APPLY + """
 
                     slipway quota set jenkins --cpus 2

@@ -9,7 +9,6 @@ import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.ClientException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Carries out a plan. The first failure ends it, so nothing is pruned after one. */
 record Applier(Terminal terminal, Cluster cluster, Kinds kinds, Records records) {
@@ -49,12 +48,7 @@ record Applier(Terminal terminal, Cluster cluster, Kinds kinds, Records records)
                     .filter(step -> !done.contains(step))
                     .findFirst()
                     .orElse(open.get(0));
-            throw new CommandException(failed.object()
-                    .placed(e.getMessage()
-                            + e.details().stream()
-                                    .flatMap(one -> one.errors().stream())
-                                    .map(text -> "; " + text)
-                                    .collect(Collectors.joining())));
+            throw new CommandException(failed.object().placed(cluster.explained(e)));
         } finally {
             if (!done.isEmpty()) {
                 records.applied(done);

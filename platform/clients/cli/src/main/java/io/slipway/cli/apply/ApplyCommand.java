@@ -24,8 +24,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,7 @@ public final class ApplyCommand extends ApiCommand {
     private ReleaseOptions options = new ReleaseOptions();
 
     private int exitCode;
+    private Predicate<String> resolved = warning -> false;
 
     /** Made by the command tree. */
     ApplyCommand(Context context) {
@@ -109,6 +112,7 @@ public final class ApplyCommand extends ApiCommand {
         }
         BuildInfo build = variables.buildInfo(context(), Optional.empty());
         Source source = source(build);
+        resolved = source::resolves;
         Terminal log = json()
                 ? new Terminal(
                         terminal().err(),
@@ -144,10 +148,12 @@ public final class ApplyCommand extends ApiCommand {
         report.lines().stream().filter(any -> !json() || !options.dryRun()).forEach(log::line);
         review(plan);
         try {
+            OwnVolumes volumes = listData(plan, kinds, cluster);
             if (options.dryRun()) {
                 exitCode = !plan.fits() ? DOES_NOT_FIT : plan.differs() ? DIFFERS : 0;
             } else {
-                apply(new Applier(log, cluster, kinds, records), plan, confirmed(plan, kinds, cluster));
+                confirm(plan);
+                apply(new Applier(log, cluster, kinds, records), plan, volumes);
             }
         } finally {
             cluster.warnings().forEach(text -> terminal().note("slipway: warning: " + text));
@@ -209,35 +215,31 @@ public final class ApplyCommand extends ApiCommand {
         }
     }
 
-    /** Returns the volumes that go with the pruned workloads. */
-    private OwnVolumes confirmed(Plan plan, Kinds kinds, Cluster cluster) {
-        OwnVolumes volumes = OwnVolumes.of(
-                cluster,
-                plan.removals().stream()
-                        .filter(any -> wipe)
-                        .flatMap(one ->
-                                kinds
-                                        .find(one.item().kind())
-                                        .orElseThrow()
-                                        .volumeUsers(one.item().id())
-                                        .stream())
-                        .toList());
+    /** Shows what --wipe deletes, and returns the volumes that go with the pruned workloads. */
+    private OwnVolumes listData(Plan plan, Kinds kinds, Cluster cluster) {
+        List<String> users = new ArrayList<>();
+        for (Leftover one : wipe ? plan.removals() : List.<Leftover>of()) {
+            ObjectKind kind = kinds.find(one.item().kind()).orElseThrow();
+            kind.listData(one.item().id());
+            users.addAll(kind.volumeUsers(one.item().id()));
+        }
+        OwnVolumes volumes = OwnVolumes.of(cluster, users);
+        volumes.list();
+        return volumes;
+    }
+
+    private void confirm(Plan plan) {
         if (wipe && !plan.removals().isEmpty()) {
-            volumes.list();
-            plan.removals()
-                    .forEach(one -> kinds.find(one.item().kind())
-                            .orElseThrow()
-                            .listData(one.item().id()));
             String all = plan.removals().stream().map(Leftover::key).collect(Collectors.joining(", "));
             consent.require(context(), () -> "Delete " + all + " with their data?", "nothing was changed");
         }
-        return volumes;
     }
 
     private void apply(Applier applier, Plan plan, OwnVolumes volumes) {
         try {
             applier.apply(plan, wipe);
             volumes.delete();
+            applier.records().finished();
         } catch (CommandException e) {
             if (json() && e instanceof ReleaseProgress.Held held) {
                 terminal()
@@ -268,6 +270,11 @@ public final class ApplyCommand extends ApiCommand {
                 : "";
         return "Applied " + plan.source().name() + " to " + plan.source().path() + ": " + report.summary(true) + "."
                 + end;
+    }
+
+    @Override
+    protected boolean isRelevant(String warning) {
+        return !resolved.test(warning);
     }
 
     @Override

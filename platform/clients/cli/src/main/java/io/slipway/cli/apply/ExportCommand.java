@@ -106,7 +106,8 @@ public final class ExportCommand extends ApiCommand {
         } else {
             terminal()
                     .line("Wrote " + Format.count(files.size(), "file") + ". Next: slipway apply " + folder
-                            + " --dry-run");
+                            + " --dry-run"
+                            + (cluster.warnings().toString().contains("--take-over") ? " --take-over" : ""));
         }
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {FolderCommand.Listing.class, FolderCommand.Show.class, FolderCommand.Forget.class})
 public final class FolderCommand {
     private static final Map<String, String> STATES =
-            Map.of("changed", "changed by hand", "removed", "removed by hand", "applying", "not applied yet");
+            Map.of("changed", "changed by hand", "removed", "removed by hand", "applying", "apply not finished");
 
     static String commit(Optional<String> commit) {
         return commit.map(BuildInfo::shortened).orElse("");
@@ -68,7 +68,8 @@ public final class FolderCommand {
                                 .filter(item -> item.state().matches("changed|removed"))
                                 .count()),
                         commit(one.commit()),
-                        Format.duration(Duration.between(one.applied(), now())) + " ago",
+                        Format.duration(Duration.between(one.applied(), now())) + " ago"
+                                + (one.isUnfinished() ? ", not finished" : ""),
                         end(one, now())));
                 table.print(terminal());
             }

@@ -115,7 +115,7 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
                 .collect(Collectors.toSet());
         List<Leftover> all = records.own().stream()
                 .filter(item -> !owned.contains(item.kind() + " " + item.id()))
-                .map(item -> Leftover.of(item, source, kinds.find(item.kind()), rights))
+                .map(item -> spared(Leftover.of(item, source, kinds.find(item.kind()), rights)))
                 .sorted(Comparator.comparing(one ->
                         -kinds.find(one.item().kind()).map(kinds.all()::indexOf).orElse(0)))
                 .toList();
@@ -130,6 +130,21 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
                         ? new Leftover(one.item(), Leftover.Fate.FORGET, "it is part of the data of its service")
                         : one)
                 .toList();
+    }
+
+    /** Removing a team deletes all its secrets and volumes, also those that are still described. */
+    private Leftover spared(Leftover one) {
+        String path = "/" + one.item().id();
+        if (one.fate() != Leftover.Fate.REMOVE || !one.item().kind().equals("team")) {
+            return one;
+        }
+        return records.source().objects().stream()
+                .filter(object -> Source.isWithin(kinds.of(object).path(object.id(), object.json()), path))
+                .map(object -> "the files still have the " + object.key())
+                .findFirst()
+                .or(() -> records.foreignAt(path))
+                .map(why -> new Leftover(one.item(), Leftover.Fate.KEEP, why + "; remove that first"))
+                .orElse(one);
     }
 
     private List<Json> workloads(Stream<Step> steps) {

@@ -5,6 +5,7 @@ import io.slipway.cli.apply.kinds.Step;
 import io.slipway.cli.apply.source.Declared;
 import io.slipway.cli.apply.source.Source;
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.definition.Member;
 import io.slipway.cli.deploy.BuildInfo;
 import io.slipway.client.ClientException;
 import io.slipway.client.Folders;
@@ -25,6 +26,7 @@ final class Records {
     private final Optional<PreviewTerms> preview;
     private final Map<String, Folders.Folder> owners = new HashMap<>();
     private List<Folders.Item> own = List.of();
+    private boolean unfinished = true;
 
     /** Reads nothing yet. */
     Records(
@@ -84,6 +86,17 @@ final class Records {
         return own;
     }
 
+    /** An object of another folder at or below a path, in words. */
+    Optional<String> foreignAt(String path) {
+        return owners.entrySet().stream()
+                .filter(one -> !isThis(one.getValue()))
+                .filter(one -> Source.isWithin(Member.resolved("/", one.getKey().split(" ", 2)[1]), path)
+                        || Source.isWithin(one.getValue().path(), path))
+                .map(one -> "the folder '" + one.getValue().name() + "' has the " + one.getKey())
+                .sorted()
+                .findFirst();
+    }
+
     /** The folder that keeps this one from applying an object. */
     Optional<Folders.Folder> otherOwner(Declared object) {
         return Optional.ofNullable(owners.get(object.key()))
@@ -125,7 +138,7 @@ final class Records {
                 .filter(item -> item.digest().equals(object.digest())
                         && item.file().equals(object.file().name())
                         && item.notes().equals(cluster.notes(object.key()))
-                        && !item.state().equals("changed"))
+                        && !item.state().matches("changed|applying"))
                 .isPresent();
     }
 
@@ -152,6 +165,12 @@ final class Records {
                 false);
     }
 
+    /** Records that the run has succeeded. It renews a preview. */
+    void finished() {
+        unfinished = false;
+        send(List.of(), List.of(), false);
+    }
+
     void removed(Leftover leftover) {
         send(List.of(), List.of(leftover), false);
     }
@@ -173,7 +192,9 @@ final class Records {
                 .record(
                         source.path(),
                         source.name(),
-                        terms.with("objects", Json.array(items)).with("drop", Json.array(keys)),
+                        terms.with("unfinished", unfinished)
+                                .with("objects", Json.array(items))
+                                .with("drop", Json.array(keys)),
                         dryRun);
     }
 }

@@ -114,6 +114,11 @@ public abstract class ApiCommand implements Callable<Integer> {
         return url == null ? context.defaultUrl() : url;
     }
 
+    /** Whether a warning of the cluster is passed on. */
+    protected boolean isRelevant(String warning) {
+        return true;
+    }
+
     /** The client for the cluster. */
     protected final SlipwayClient client() {
         if (client == null) {
@@ -122,7 +127,7 @@ public abstract class ApiCommand implements Callable<Integer> {
                     context.transport(url()),
                     SlipwayClient.DEFAULT_TIMEOUT,
                     warning -> {
-                        if (shown.add(warning)) {
+                        if (isRelevant(warning) && shown.add(warning)) {
                             terminal().note("slipway: warning: " + warning + (warning.endsWith("?") ? "" : "."));
                         }
                     },

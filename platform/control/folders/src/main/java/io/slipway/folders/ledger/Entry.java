@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param created whether applying a folder has created it, so that it may be pruned
  * @param notes what the command has to remember, because the cluster does not return it
  * @param fingerprint of the object after it was applied; empty for kinds that the masters cannot compare
+ * @param claimed whether a run has set out to change it since
  */
 public record Entry(
         ObjectKey key,
@@ -20,7 +21,8 @@ public record Entry(
         boolean created,
         Map<String, String> notes,
         Optional<String> fingerprint,
-        Stamp applied) {
+        Stamp applied,
+        boolean claimed) {
     public Entry {
         notes = Collections.unmodifiableSortedMap(new TreeMap<>(notes));
     }

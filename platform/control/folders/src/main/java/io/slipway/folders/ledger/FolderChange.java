@@ -8,6 +8,7 @@ import java.util.Optional;
  * The body of a request that records what is applied. Objects that it does not name stay.
  *
  * @param preview makes the folder a preview, or renews it
+ * @param unfinished whether the run has more to do
  * @param takeOver whether objects of other folders move to this one
  */
 public record FolderChange(
@@ -16,7 +17,8 @@ public record FolderChange(
         Optional<Terms> preview,
         List<Item> objects,
         List<ObjectKey> drop,
-        boolean takeOver) {
+        boolean takeOver,
+        boolean unfinished) {
     /**
      * The limits of a preview.
      *

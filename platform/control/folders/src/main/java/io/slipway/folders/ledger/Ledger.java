@@ -24,7 +24,9 @@ public record Ledger(Map<FolderId, Folder> folders) {
             find(changed.id()).ifPresent(old -> entries.putAll(old.entries()));
             changed.dropped().forEach(entries::remove);
             changed.set().forEach(entry -> entries.put(entry.key(), entry));
-            next.put(changed.id(), new Folder(changed.id(), changed.applied(), changed.preview(), entries));
+            next.put(
+                    changed.id(),
+                    new Folder(changed.id(), changed.applied(), changed.unfinished(), changed.preview(), entries));
         } else {
             next.remove(((FolderRecord.Forgotten) record).id());
         }
@@ -37,7 +39,7 @@ public record Ledger(Map<FolderId, Folder> folders) {
         }
         NavigableMap<ObjectKey, Entry> entries = new TreeMap<>(folder.entries());
         keys.forEach(entries::remove);
-        return new Folder(folder.id(), folder.applied(), folder.preview(), entries);
+        return new Folder(folder.id(), folder.applied(), folder.unfinished(), folder.preview(), entries);
     }
 
     /** The folder with this id. */
@@ -64,6 +66,7 @@ public record Ledger(Map<FolderId, Folder> folders) {
         return new FolderRecord.Changed(
                 id,
                 folder.applied(),
+                folder.unfinished(),
                 Optional.of(new Preview(old.expires(), old.cpus(), old.mem(), true)),
                 List.of(),
                 List.of());

@@ -31,6 +31,7 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
         FolderRecord.Changed record = new FolderRecord.Changed(
                 id,
                 stamp,
+                change.unfinished(),
                 preview(old),
                 change.objects().stream().map(this::entry).toList(),
                 change.drop());
@@ -128,11 +129,18 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
         boolean created = item.created() || old.filter(Entry::created).isPresent();
         if (item.digest().isEmpty()) {
             return old.map(one -> new Entry(
-                            key, item.file(), one.digest(), created, one.notes(), one.fingerprint(), one.applied()))
-                    .orElse(new Entry(key, item.file(), "", created, item.notes(), Optional.empty(), stamp));
+                            key,
+                            item.file(),
+                            one.digest(),
+                            created,
+                            one.notes(),
+                            one.fingerprint(),
+                            one.applied(),
+                            true))
+                    .orElse(new Entry(key, item.file(), "", created, item.notes(), Optional.empty(), stamp, true));
         }
         return new Entry(
-                key, item.file(), item.digest().get(), created, item.notes(), contents.fingerprint(key), stamp);
+                key, item.file(), item.digest().get(), created, item.notes(), contents.fingerprint(key), stamp, false);
     }
 
     private void checkOther(Folder other, ObjectKey key, boolean hasIt) {

@@ -16,7 +16,7 @@ const WATCH = { deployments: '*', secrets: '*' };
 
 /** The states of objects in words, those that need a look first. */
 const STATES = {
-  removed: 'removed-by-hand', changed: 'changed-by-hand', applying: 'applying', applied: 'applied', unchecked: 'not-compared',
+  removed: 'removed-by-hand', changed: 'changed-by-hand', applying: 'not-finished', applied: 'applied', unchecked: 'not-compared',
 };
 
 const PAGES = {
@@ -43,8 +43,8 @@ const byHand = folder => folder.objects.filter(one => one.state === 'changed' ||
 
 function statusOf(folder) {
   if (folder.preview?.removing) return 'removing';
-  if (byHand(folder) > 0) return STATES.changed;
-  return folder.objects.some(one => one.state === 'applying') ? 'applying' : 'applied';
+  if (folder.unfinished || folder.objects.some(one => one.state === 'applying')) return STATES.applying;
+  return byHand(folder) > 0 ? STATES.changed : 'applied';
 }
 
 function Remove({ folder: { name, path, preview }, kind = '' }) {

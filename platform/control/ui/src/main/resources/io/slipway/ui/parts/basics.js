@@ -23,8 +23,8 @@ const TONES = {
   bad: 'unavailable failing failed unhealthy unreachable disconnected rollback-failed error lost refused down bad critical'
     + ' tls-failed',
   wait: 'waiting degraded draining awaited rolling-back rolled-back delayed stopping killing no-data warning under-pressure'
-    + ' changed-by-hand removed-by-hand removing',
-  go: 'deploying releasing starting started staging in_progress unchecked connecting requested applying',
+    + ' changed-by-hand not-finished removed-by-hand removing',
+  go: 'deploying releasing starting started staging in_progress unchecked connecting requested',
 };
 
 export const tone = status =>

@@ -6,6 +6,7 @@ import io.slipway.cli.apply.source.Source;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.deploy.Releaser;
 import io.slipway.client.App;
 import io.slipway.client.Change;
@@ -99,6 +100,11 @@ public final class Cluster {
     /** Adds a warning that concerns no single step. */
     public void warn(String text) {
         warnings.add(text);
+    }
+
+    /** The message for a failed request, with its details and what to do next. */
+    public String explained(ClientException failure) {
+        return ErrorMessages.of(failure, releaser.terms()::url);
     }
 
     /** All warnings so far. */

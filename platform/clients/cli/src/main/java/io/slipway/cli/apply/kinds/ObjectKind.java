@@ -128,7 +128,7 @@ public abstract class ObjectKind {
                 if (isUnreadable(e)) {
                     steps.add(Step.unknown(object, guess(object), String.valueOf(e.getMessage())));
                 } else if (e.status() / 100 == 4 && e.status() != 401) {
-                    errors.add(object.placed(String.valueOf(e.getMessage())));
+                    errors.add(object.placed(cluster.explained(e)));
                 } else {
                     throw e;
                 }

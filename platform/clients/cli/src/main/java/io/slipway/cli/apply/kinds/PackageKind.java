@@ -113,11 +113,11 @@ final class PackageKind extends ObjectKind {
         List<String> apps = cluster.appsAt(object.id());
         if (step.action() == Step.Action.NONE
                 && cluster.recorded(object.key())
-                        .filter(item -> item.state().equals("changed"))
+                        .filter(item -> !item.digest().isEmpty() && item.state().matches("changed|applying"))
                         .isPresent()) {
             step = step.with(Step.Action.UPDATE)
-                    .noting(List.of(
-                            "it was changed by hand, and gets the package's definition again; nodes with data stay"));
+                    .noting(List.of("it has changed since the last run, and gets the package's definition again;"
+                            + " nodes with data stay"));
         }
         if (step.action() == Step.Action.NONE) {
             noteKept(object, step.before());

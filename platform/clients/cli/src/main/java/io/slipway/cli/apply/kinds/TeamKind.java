@@ -245,5 +245,8 @@ final class TeamKind extends ObjectKind {
     @Override
     public void listData(String id) {
         cluster.guard().deleting(cluster.guard().volumes("/" + id));
+        client.secrets()
+                .list(id)
+                .forEach(name -> cluster.context.terminal().note("This deletes the secret " + id + "/" + name + "."));
     }
 }

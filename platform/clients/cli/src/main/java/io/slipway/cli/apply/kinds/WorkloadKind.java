@@ -1,7 +1,6 @@
 package io.slipway.cli.apply.kinds;
 
 import io.slipway.cli.apply.source.Declared;
-import io.slipway.cli.apply.source.Source;
 import io.slipway.cli.apply.source.SourceFile;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.definition.Member;
@@ -24,15 +23,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Apps and pods. The cluster compares them, by the same decision that a release makes. */
 final class WorkloadKind extends ObjectKind {
     private static final String JOBS = "releaseJobs";
-    private static final Pattern NO_DEPENDENCY = Pattern.compile(" depends on (\\S+), which does not exist");
     private static final String REFUSED = "; the release would be refused";
     private static final int ASSIGNED_MIN = 10_000;
     private static final int ASSIGNED_MAX = 20_000;
@@ -126,6 +122,7 @@ final class WorkloadKind extends ObjectKind {
                     .forEach(one ->
                             cluster.requireSecret(object, one.get("source").text("")));
             new Succession(cluster).refuseSecondWriter(object);
+            new Succession(cluster).warnOfEmptyVolume(object);
         } catch (CommandException e) {
             errors.add(String.valueOf(e.getMessage()));
         }
@@ -144,7 +141,9 @@ final class WorkloadKind extends ObjectKind {
             Map<String, ReleasePlan.AppChange> changes = new HashMap<>();
             plan.changes().forEach(change -> changes.put(change.id(), change));
             batch.forEach(one -> steps.add(step(one, Objects.requireNonNull(changes.get(one.id()), one.id()))));
-            plan.warnings().stream().filter(text -> !isResolved(text)).forEach(text -> report(text, steps, errors));
+            plan.warnings().stream()
+                    .filter(text -> !cluster.source.resolves(text))
+                    .forEach(text -> report(text, steps, errors));
             return true;
         } catch (ClientException e) {
             if (e.status() / 100 != 4 || e.status() == 401) {
@@ -184,20 +183,6 @@ final class WorkloadKind extends ObjectKind {
         } else if (cluster.isDryRun()) {
             cluster.warn(warning);
         }
-    }
-
-    /** Whether a warning is about something that the folder brings. */
-    private boolean isResolved(String warning) {
-        if (warning.endsWith("edge is not installed")) {
-            return cluster.source
-                    .of("package")
-                    .anyMatch(one -> one.json().get("package").text("").equals("edge"));
-        }
-        Matcher missing = NO_DEPENDENCY.matcher(warning);
-        return missing.find()
-                && cluster.source.objects().stream()
-                        .anyMatch(one -> Source.isWithin(one.id(), missing.group(1))
-                                || Source.isWithin(missing.group(1), one.id()));
     }
 
     /** What a team or a policy of the same folder may permit is checked again when those are applied. */
