@@ -198,6 +198,10 @@ class ApplySystemTest {
         shell.run(APPLY + "--prune --wipe --yes");
         Await.until("no volume", () -> !shell.run("slipway volume list /shop").contains("/shop/rows"));
 
+        shell.run("cp team/folder.yaml head; sed -i /api/d team/folder.yaml");
+        assertThat(shell.run(APPLY + "--prune --wipe --yes; mv head team/folder.yaml"))
+                .contains("the app /shop/web still uses it");
+
         shell.run("mkdir empty; echo 'folder: {name: team, path: /shop}' >empty/folder.yaml");
         assertThat(shell.run(2, "slipway apply empty --prune")).contains("has no objects");
         assertThat(shell.run(2, "cp team/job.yaml empty; sed -i s/team/other/ empty/folder.yaml; slipway apply empty"))

@@ -132,9 +132,17 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
                 .toList();
     }
 
-    /** Removing a team deletes all its secrets and volumes, also those that are still described. */
+    /** A secret stays while the files use it. Removing a team would delete all its secrets and volumes. */
     private Leftover spared(Leftover one) {
         String path = "/" + one.item().id();
+        if (one.fate() == Leftover.Fate.REMOVE && one.item().kind().equals("secret")) {
+            return records.source().objects().stream()
+                    .filter(object ->
+                            object.json().toString().contains(one.item().id() + "\""))
+                    .findFirst()
+                    .map(user -> new Leftover(one.item(), Leftover.Fate.KEEP, "the " + user.key() + " still uses it"))
+                    .orElse(one);
+        }
         if (one.fate() != Leftover.Fate.REMOVE || !one.item().kind().equals("team")) {
             return one;
         }
