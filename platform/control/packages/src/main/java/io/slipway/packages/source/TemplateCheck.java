@@ -104,7 +104,7 @@ final class TemplateCheck {
         try {
             traced = Rendering.trace(order);
         } catch (CosmosException e) {
-            refused(e, found);
+            refused(e, !options.equals(given), found);
             return;
         }
         JsonLayout layout;
@@ -159,10 +159,13 @@ final class TemplateCheck {
     }
 
     /** The options do not match their schema, or the template cannot be rendered. */
-    private void refused(CosmosException failure, List<Finding> found) {
+    private void refused(CosmosException failure, boolean isVariant, List<Finding> found) {
         JsonNode errors = failure.error().data().path("errors");
         errors.forEach(error -> {
             String pointer = error.at("/instance/pointer").asText();
+            if (isVariant && pointer.isEmpty() && error.path("keyword").asText().equals("not")) {
+                return; // the schema says that this value needs another option
+            }
             String schema = pointer.replaceAll("/(?=[^/])", "/properties/");
             found.add(Finding.error(
                     config.path(),
