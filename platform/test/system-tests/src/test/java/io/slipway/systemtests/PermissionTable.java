@@ -111,7 +111,8 @@ final class PermissionTable {
         return switch (who.split(";")[0]) {
             case "everybody, without login" -> User.ANONYMOUS;
             case "everybody who is logged in" -> User.MEMBER;
-            case "any role", "viewer or developer of the app's path" -> User.VIEWER;
+            case "any role", "viewer or developer of the app's path", "viewer or developer of all affected paths" ->
+                User.VIEWER;
             case "viewer of the app's path to read, developer of it for the rest" ->
                 READING.contains(method) ? User.VIEWER : User.DEVELOPER;
             case "developer of all affected paths",
