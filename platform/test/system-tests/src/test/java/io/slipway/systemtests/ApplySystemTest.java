@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps a cluster in folders, with the real sops. */
 @LongTest(
-        seconds = 280,
+        seconds = 320,
         guards = {"folders", "cli"})
 @SystemTest
 @Needs({Need.SOPS, Need.ROOT})
@@ -244,6 +244,51 @@ class ApplySystemTest {
             admin.run("slipway apply all && slipway apply all --dry-run");
             admin.await("slipway app log /shop/web", "has first-value");
             admin.run("slipway export again --age \"$(age-keygen -y key.txt)\"; diff -r -x '*.enc.yaml' all again");
+        }
+    }
+
+    /** The services have no instances, so no engine is needed. */
+    @Test
+    void aViewerReviewsAComposeProjectAndAnApiTokenMakesNoTokens() {
+        try (Slipway cluster = cluster("home")) {
+            TypedCommands admin = shell(cluster);
+            admin.environment().put("DOCKER_HOST", "unix://" + folder.resolve("no-engine"));
+            admin.run("""
+                    mkdir -p team/wiki
+                    echo hidden-word >team/wiki/word
+                    cat >team/folder.yaml <<'END'
+                    folder: {name: team, path: /shop}
+                    compose: {/shop/wiki: {files: [wiki/compose.yaml]}}
+                    END
+                    cat >team/wiki/compose.yaml <<'END'
+                    services:
+                      web: {image: nginx, scale: 0, mem_limit: 64m, command: "echo ${version}", secrets: [word]}
+                      old: {image: nginx, scale: 0, mem_limit: 64m}
+                    secrets: {word: {file: word}}
+                    END
+                    token() { grep '"token"' | cut -d'"' -f4; }
+                    slipway team update shop --account review=viewer
+                    slipway auth token create review --for ci:shop:review --json | token >viewer
+                    slipway auth token create ci --json | token >api
+                    """);
+            String review = "SLIPWAY_TOKEN=$(cat viewer) " + APPLY + "--dry-run ";
+            assertThat(admin.run(APPLY + "--var version=1"))
+                    .contains("1 created")
+                    .doesNotContain("hidden-word");
+            assertThat(admin.run("cp -r team elsewhere; slipway apply elsewhere --var version=1"))
+                    .contains(NOTHING);
+            admin.run(review + "--var version=1");
+
+            assertThat(admin.run(6, review + "--var version=2 --save-plan plan"))
+                    .contains("~ compose /shop/wiki");
+            admin.run(8, APPLY + "--var version=3 --plan plan");
+            assertThat(admin.run(APPLY + "--var version=2 --plan plan")).contains("1 changed");
+            admin.run("sed -i /old:/d team/wiki/compose.yaml; " + APPLY + "--var version=2 --prune");
+            assertThat(admin.run("slipway app list")).contains("/shop/wiki/web").doesNotContain("/shop/wiki/old");
+
+            admin.run("echo 'secrets: {shop/token: {tokenOf: \"ci:shop:review\"}}' >team/token.yaml");
+            assertThat(admin.run(2, "SLIPWAY_TOKEN=$(cat api) " + APPLY + "--var version=3"))
+                    .contains("nothing was changed", "an API token cannot create its token");
         }
     }
 
