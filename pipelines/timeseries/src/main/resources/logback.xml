@@ -16,6 +16,7 @@
     <logger name="com.datastax.oss.driver.internal.core.pool" level="ERROR"/>
     <logger name="com.datastax.oss.driver.internal.core.cql" level="ERROR"/>
     <logger name="com.ing.data.cassandra.jdbc" level="WARN"/>
+    <logger name="org.eclipse.jetty" level="WARN"/>
     <logger name="org.flywaydb" level="WARN"/>
     <logger name="org.flywaydb.core.internal.command" level="INFO"/>
 </configuration>

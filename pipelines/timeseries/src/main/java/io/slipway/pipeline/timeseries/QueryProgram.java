@@ -5,12 +5,15 @@ import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
+import io.slipway.pipeline.timeseries.serving.Queries;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +34,17 @@ public final class QueryProgram {
         WebServer.Address address = WebServer.Address.from(settings, 7180);
         Placement placement = Placement.from(settings, System.getenv());
         int maxPoints = settings.number("MAX_POINTS", 1_000_000, 1, Integer.MAX_VALUE);
+        int timeoutSeconds = settings.number("QUERY_TIMEOUT_SECONDS", Queries.DEFAULT_TIMEOUT_SECONDS, 1, 86_400);
         settings.check();
+        var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
         var status = new ProgramStatus("query", InstantSource.system());
         var api = new AtomicReference<@Nullable DataApi>();
         WebServer web = program.closeAtEnd(WebServer.start(
-                address, status, () -> counters(api.get()), request -> respond(api.get(), request, status)));
+                address,
+                status,
+                () -> counters(api.get(), queries),
+                queries,
+                request -> respond(api.get(), request, status)));
         StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
         PointStore store = storeAddress == null ? null : program.openStore(storeAddress, status);
         if (store != null) {
@@ -53,7 +62,9 @@ public final class QueryProgram {
         return api == null ? Response.error(503, String.valueOf(status.unhealthy())) : api.respond(request);
     }
 
-    private static Map<String, Object> counters(@Nullable DataApi api) {
-        return api == null ? Map.of() : api.counters();
+    private static Map<String, Object> counters(@Nullable DataApi api, Queries queries) {
+        var counters = new LinkedHashMap<String, Object>(api == null ? Map.of() : api.counters());
+        counters.putAll(queries.counters());
+        return counters;
     }
 }

@@ -363,7 +363,11 @@ class DependencyRulesTest {
         onlyIn("org.xbill..", "io.slipway.dns.server..");
         onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");
-        onlyIn("org.eclipse.jetty..", "io.slipway.http.jetty..", "io.slipway.universe.controller..");
+        onlyIn(
+                "org.eclipse.jetty..",
+                "io.slipway.http.jetty..",
+                "io.slipway.universe.controller..",
+                "io.slipway.pipeline.timeseries.serving..");
         onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.prometheus..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..", "io.slipway.testcontainers..");
         onlyIn("org.testcontainers..", "io.slipway.testcontainers..");

@@ -1,27 +1,16 @@
 package io.slipway.pipeline.timeseries.serving;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
-import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.web.ServiceLogin;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,11 +25,6 @@ public final class WebServer implements AutoCloseable {
     public static final int MAX_BODY = 32 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
-
-    /** Far more than the lanes hold, so that threads are left for health checks and refusals. */
-    private static final int MAX_THREADS = 1024;
-
-    private static final String FORM = "application/x-www-form-urlencoded";
 
     /**
      * The address to listen on.
@@ -72,35 +56,29 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private final HttpServer server;
-    private final ExecutorService threads;
+    private final Listener listener;
+    private final Queries queries;
     private final RequestGuard guard;
     private final String password;
     private final ProgramStatus status;
     private final Supplier<? extends Map<String, ?>> counters;
     private final Endpoint endpoint;
     private final Lane writes = new Lane(8, 56);
-    private final Lane others = new Lane(8, 120);
+    private final Lane bulk = new Lane(8, 120);
 
     private WebServer(
-            HttpServer server,
             Address address,
             ProgramStatus status,
             Supplier<? extends Map<String, ?>> counters,
+            Queries queries,
             Endpoint endpoint) {
-        this.server = server;
+        this.listener = new Listener(address.host(), address.port());
         this.guard = new RequestGuard(address.names());
         this.password = address.password();
         this.status = status;
         this.counters = counters;
         this.endpoint = endpoint;
-        threads = new ThreadPoolExecutor(
-                0,
-                MAX_THREADS,
-                10,
-                java.util.concurrent.TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                Daemons.named("http"));
+        this.queries = queries;
     }
 
     /**
@@ -112,100 +90,117 @@ public final class WebServer implements AutoCloseable {
      */
     public static WebServer start(
             Address address, ProgramStatus status, Supplier<? extends Map<String, ?>> counters, Endpoint endpoint) {
-        // Otherwise each response on a persistent connection waits for the peer's delayed ACK.
-        System.setProperty("sun.net.httpserver.nodelay", "true");
-        HttpServer http;
-        try {
-            http = HttpServer.create(new InetSocketAddress(address.host(), address.port()), MAX_THREADS);
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "cannot listen on " + address.host() + ":" + address.port() + ": " + e.getMessage(), e);
-        }
-        var web = new WebServer(http, address, status, counters, endpoint);
-        http.setExecutor(web.threads);
-        http.createContext("/", web::handle);
-        http.start();
+        var queries = new Queries(Duration.ofSeconds(Queries.DEFAULT_TIMEOUT_SECONDS), InstantSource.system());
+        return start(address, status, counters, queries, endpoint);
+    }
+
+    /** Starts a server whose queries have the limits of {@code queries}. */
+    public static WebServer start(
+            Address address,
+            ProgramStatus status,
+            Supplier<? extends Map<String, ?>> counters,
+            Queries queries,
+            Endpoint endpoint) {
+        var web = new WebServer(address, status, counters, queries, endpoint);
+        web.listener.start(web::handle);
         LOG.info("{} is listening on http://{}:{}/status", status.program(), address.host(), web.port());
         return web;
     }
 
     /** The port of the server. */
     public int port() {
-        return server.getAddress().getPort();
+        return listener.port();
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        listener.close();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath();
-        Headers headers = exchange.getRequestHeaders();
+    private void handle(Exchange exchange) throws IOException {
+        String path = exchange.path();
         String refusal = guard.refusal(
-                headers.getFirst("Host"), headers.getFirst("Origin"), headers.containsKey(RequestGuard.CHECKED_HEADER));
-        // The paths at which Prometheus, InfluxDB and KairosDB take points.
-        Lane lane = path.endsWith("/write") || path.endsWith("/datapoints") ? writes : others;
+                exchange.header("Host"),
+                exchange.header("Origin"),
+                exchange.header(RequestGuard.CHECKED_HEADER) != null);
         if (refusal != null) {
-            finish(exchange, Response.error(403, refusal));
+            exchange.send(Response.error(403, refusal));
         } else if (path.equals("/health")) {
-            finish(exchange, health());
-        } else if (!isLoggedIn(path, headers)) {
-            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-            exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"timeseries\"");
-            finish(
-                    exchange,
-                    Response.error(
-                            401, "log in as " + ServiceLogin.USER + " with the password in this pipeline's secret"));
-        } else if (lane.enter()) {
-            try {
-                finish(exchange, respond(exchange, path));
-            } finally {
-                lane.leave();
-            }
+            exchange.send(health());
+        } else if (!isLoggedIn(path, exchange)) {
+            exchange.setHeader("WWW-Authenticate", "Basic realm=\"timeseries\"");
+            exchange.refuse(Response.error(
+                    401, "log in as " + ServiceLogin.USER + " with the password in this pipeline's secret"));
+        } else if (exchange.kind() == Kind.QUERY) {
+            query(exchange);
         } else {
-            // A client that is still sending would see a broken connection instead of the answer.
-            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-            exchange.getResponseHeaders().set("Retry-After", "1");
-            finish(exchange, Response.error(503, "too many requests are waiting; send this one again later"));
+            complete(exchange, exchange.kind() == Kind.WRITE ? writes : bulk);
         }
     }
 
     /** The leader asks for warnings without a login. */
-    private boolean isLoggedIn(String path, Headers headers) {
+    private boolean isLoggedIn(String path, Exchange exchange) {
         return password.isEmpty()
                 || path.equals("/questions/show-warnings")
-                || ServiceLogin.accepts(password, Objects.requireNonNullElse(headers.getFirst("Authorization"), ""));
+                || ServiceLogin.accepts(password, Objects.requireNonNullElse(exchange.header("Authorization"), ""));
     }
 
-    private static void finish(HttpExchange exchange, Response response) throws IOException {
-        try {
-            send(exchange, response);
-        } catch (IOException e) {
-            LOG.debug("the client of {} disconnected: {}", exchange.getRequestURI(), e.getMessage());
-            throw e;
-        } catch (RuntimeException e) {
-            LOG.error("{} failed after a part of the response", exchange.getRequestURI(), e);
-            throw e;
+    private void query(Exchange exchange) throws IOException {
+        try (Queries.Turn turn = queries.begin(exchange::clientHasLeft)) {
+            if (!turn.enter()) {
+                exchange.refuse(busy(exchange));
+                return;
+            }
+            exchange.send(respond(exchange, request -> {
+                Response response = request.path().equals("/status")
+                        ? status()
+                        : turn.evaluate(checkpoint -> endpoint.respond(request.withCheckpoint(checkpoint)));
+                return response == null ? busy(exchange) : response;
+            }));
+        } catch (QueryStoppedException e) {
+            exchange.refuse(stopped(e));
         }
-        // Not after an error: the server then closes the connection, so that the client knows that the end is missing.
-        exchange.close();
     }
 
-    private Response respond(HttpExchange exchange, String path) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
-        if (body.length > MAX_BODY) {
+    /** Handles a request that runs to its end, also without its client. */
+    private void complete(Exchange exchange, Lane lane) throws IOException {
+        if (!lane.enter(() -> {})) {
+            exchange.refuse(busy(exchange));
+            return;
+        }
+        try {
+            exchange.send(respond(exchange, endpoint));
+        } finally {
+            lane.leave();
+        }
+    }
+
+    private static Response respond(Exchange exchange, Endpoint endpoint) throws IOException {
+        Request request = exchange.read();
+        if (request == null) {
             return Response.error(
                     413, "the body is longer than " + MAX_BODY + " bytes; split it into several requests");
         }
-        Request request = request(exchange, path, body);
         try {
-            return path.equals("/status") ? status() : endpoint.respond(request);
+            return endpoint.respond(request);
+        } catch (QueryStoppedException e) {
+            return stopped(e);
         } catch (RuntimeException e) {
-            LOG.error("{} {} failed", request.method(), path, e);
+            LOG.error("{} {} failed", request.method(), request.path(), e);
             return Response.error(500, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Response busy(Exchange exchange) {
+        exchange.setHeader("Retry-After", "1");
+        return Response.error(503, "too many requests are waiting; send this one again later");
+    }
+
+    /** Has the fields that clients of Prometheus read, and that of KairosDB. */
+    private static Response stopped(QueryStoppedException e) {
+        String message = String.valueOf(e.getMessage());
+        return Response.json(
+                503, Map.of("status", "error", "errorType", "timeout", "error", message, "errors", List.of(message)));
     }
 
     private Response health() {
@@ -223,52 +218,5 @@ public final class WebServer implements AutoCloseable {
         Map<String, @Nullable Object> fields = status.fields();
         fields.putAll(counters.get());
         return Response.json(200, fields);
-    }
-
-    private static void send(HttpExchange exchange, Response response) throws IOException {
-        if (!response.contentType().isEmpty()) {
-            exchange.getResponseHeaders().set("Content-Type", response.contentType());
-        }
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
-        exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-        exchange.getResponseHeaders().set("Content-Security-Policy", "default-src 'self'; img-src 'self' data:");
-        if (response.status() == 204 || exchange.getRequestMethod().equals("HEAD")) {
-            exchange.sendResponseHeaders(response.status(), -1);
-            return;
-        }
-        exchange.sendResponseHeaders(response.status(), 0);
-        OutputStream out = new BufferedOutputStream(exchange.getResponseBody(), 1 << 16);
-        response.body().writeTo(out);
-        out.close();
-    }
-
-    private static Request request(HttpExchange exchange, String path, byte[] body) {
-        String given = exchange.getRequestHeaders().getFirst("Content-Type");
-        String type = given == null ? "" : given;
-        Map<String, List<String>> parameters = new HashMap<>();
-        addParameters(exchange.getRequestURI().getRawQuery(), parameters);
-        var query = new HashMap<String, String>();
-        parameters.forEach((name, values) -> query.put(name, values.get(values.size() - 1)));
-        if (type.startsWith(FORM)) {
-            addParameters(new String(body, StandardCharsets.UTF_8), parameters);
-        }
-        return new Request(exchange.getRequestMethod(), path, query, body, type, parameters);
-    }
-
-    private static void addParameters(@Nullable String raw, Map<String, List<String>> parameters) {
-        for (String pair : raw == null ? new String[0] : raw.split("&")) {
-            int equals = pair.indexOf('=');
-            String name = equals < 0 ? pair : pair.substring(0, equals);
-            String value = equals < 0 ? "" : pair.substring(equals + 1);
-            parameters.computeIfAbsent(decoded(name), key -> new ArrayList<>()).add(decoded(value));
-        }
-    }
-
-    private static String decoded(String text) {
-        try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            return text;
-        }
     }
 }
