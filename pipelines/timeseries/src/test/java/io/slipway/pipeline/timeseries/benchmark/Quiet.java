@@ -15,7 +15,7 @@ final class Quiet {
 
     static void await() {
         System.gc();
-        Await.despiteErrors("Kafka and Cassandra are idle", Duration.ofMinutes(2), () -> {
+        Await.despiteErrors("the servers are idle", Duration.ofMinutes(20), () -> {
             Duration before = used();
             long end = System.nanoTime() + LOOK.toNanos();
             for (long left = LOOK.toNanos(); left > 0; left = end - System.nanoTime()) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One real Cassandra node on loopback. It can be killed and restarted with the same data. */
@@ -50,11 +51,22 @@ public final class CassandraServer implements AutoCloseable {
     private final int port = Ports.free();
     private final int storagePort = Ports.free();
     private final int heapMb;
+    private final List<String> options = new ArrayList<>(JDK_FLAGS);
     private @Nullable ChildProcess process;
 
     public CassandraServer(Path folder, int heapMb) {
         this.folder = folder;
         this.heapMb = heapMb;
+    }
+
+    /** Serves JMX on loopback from the next start on. */
+    public CassandraServer withJmx(int jmxPort) {
+        options.add("-Dcassandra.jmx.local.port=" + jmxPort);
+        return this;
+    }
+
+    public ChildProcess process() {
+        return Objects.requireNonNull(process, "not started");
     }
 
     /** Starts it and waits until it serves. */
@@ -82,7 +94,7 @@ public final class CassandraServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        var arguments = new ArrayList<>(JDK_FLAGS);
+        var arguments = new ArrayList<>(options);
         arguments.addAll(List.of(
                 "-Xms" + heapMb + "m",
                 "-Xmx" + heapMb + "m",

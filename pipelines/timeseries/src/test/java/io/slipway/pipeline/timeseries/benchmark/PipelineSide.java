@@ -1,0 +1,134 @@
+package io.slipway.pipeline.timeseries.benchmark;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.testing.CassandraServer;
+import io.slipway.pipeline.timeseries.testing.ChildProcess;
+import io.slipway.testing.Await;
+import io.slipway.testing.Checkout;
+import io.slipway.testing.Ports;
+import java.io.File;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.JMX;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
+
+/** One Cassandra node, and the programs schema and query with the JVM options of the package. */
+final class PipelineSide extends Side {
+    private static final String KEYSPACE = "timeseries";
+
+    private final int schemaPort = Ports.free();
+    private final int jmxPort = Ports.free();
+    private final Path folder;
+
+    /** What {@code nodetool flush} and {@code compact} call. */
+    public interface StorageService {
+        void forceKeyspaceFlush(String keyspace, String... tables);
+
+        void forceKeyspaceCompaction(boolean split, String keyspace, String... tables);
+    }
+
+    PipelineSide(Path folder, String storage, int cassandraHeapMb) throws IOException {
+        this.folder = folder;
+        var cassandra = new CassandraServer(folder.resolve("cassandra"), cassandraHeapMb)
+                .withJmx(jmxPort)
+                .start();
+        processes.put("cassandra", cassandra.process());
+        start(
+                "Schema",
+                schemaPort,
+                cassandra,
+                Map.of("STORAGE", storage, "COMPACT_AFTER_SECONDS", "2", "KEEP_REPLACED_SECONDS", "0"));
+        start("Query", port, cassandra, Map.of());
+    }
+
+    private void start(String program, int at, CassandraServer cassandra, Map<String, String> settings)
+            throws IOException {
+        var environment = new HashMap<>(settings);
+        environment.put("PORT0", Integer.toString(at));
+        environment.put("CASSANDRA_CONTACT_POINTS", cassandra.address());
+        environment.put("CASSANDRA_KEYSPACE", KEYSPACE);
+        String main = "io.slipway.pipeline.timeseries." + program + "Program";
+        String name = program.toLowerCase(Locale.ROOT);
+        var arguments = new ArrayList<>(jvmOptions(main));
+        System.out.println("starting " + name + " with " + String.join(" ", arguments));
+        arguments.addAll(List.of("-cp", ChildProcess.ownClassPath(), main));
+        processes.put(name, ChildProcess.java(folder, folder.resolve(name + ".log"), environment, arguments));
+        awaitHealthy(at);
+    }
+
+    /** Those in the newest release of the package, with the defaults of its options. */
+    private static List<String> jvmOptions(String main) throws IOException {
+        Path releases = Checkout.path("universe-packages/packages/T/timeseries");
+        Path newest = releases.resolve(Integer.toString(releases.toFile().list().length - 1));
+        JsonNode schema =
+                new JsonMapper().readTree(newest.resolve("config.json").toFile());
+        String options = Pattern.compile("exec java (.*) -cp \\S+ " + main)
+                .matcher(Files.readString(newest.resolve("marathon.json.mustache")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .replaceAll("\\{\\{#(.*?)}}.*?\\{\\{/\\1}}|\\{\\{[/^].*?}}", "");
+        return List.of(Pattern.compile("\\{\\{(.*?)\\.(.*?)}}")
+                .matcher(options)
+                .replaceAll(name -> schema.at(
+                                "/properties/%s/properties/%s/default".formatted(name.group(1), name.group(2)))
+                        .asText())
+                .split(" +"));
+    }
+
+    @Override
+    void settle() {
+        Await.value("the compaction", PATIENCE, () -> {
+            HttpResponse<String> answer = send(schemaPort, "/storage", "");
+            if (answer.statusCode() == 404
+                    || new JsonMapper().readTree(ok(answer)).path("uncompacted").asLong() == 0) {
+                return true;
+            }
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // each question costs the store processor time
+            return null;
+        });
+        manage(service -> service.forceKeyspaceFlush(KEYSPACE));
+    }
+
+    @Override
+    Map<String, Long> compactedBytes() {
+        manage(service -> {
+            service.forceKeyspaceFlush(KEYSPACE);
+            service.forceKeyspaceCompaction(false, KEYSPACE);
+        });
+        Quiet.await();
+        var tables = new TreeMap<String, Long>();
+        for (File table : folder.resolve("cassandra/data/" + KEYSPACE).toFile().listFiles()) {
+            tables.merge(table.getName().split("-")[0], bytes(table), Long::sum);
+        }
+        tables.values().removeIf(size -> size == 0);
+        return tables;
+    }
+
+    private void manage(Consumer<StorageService> action) {
+        String url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
+        try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(url))) {
+            var name = new ObjectName("org.apache.cassandra.db:type=StorageService");
+            action.accept(JMX.newMBeanProxy(connector.getMBeanServerConnection(), name, StorageService.class));
+        } catch (IOException | JMException e) {
+            throw new IllegalStateException(url, e);
+        }
+    }
+}
