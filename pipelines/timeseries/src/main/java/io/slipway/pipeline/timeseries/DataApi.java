@@ -5,6 +5,7 @@ import io.slipway.pipeline.timeseries.export.ExportApi;
 import io.slipway.pipeline.timeseries.influx.InfluxApi;
 import io.slipway.pipeline.timeseries.loading.FilesApi;
 import io.slipway.pipeline.timeseries.prometheus.PrometheusApi;
+import io.slipway.pipeline.timeseries.prometheus.RemoteReadApi;
 import io.slipway.pipeline.timeseries.prometheus.RemoteWriteApi;
 import io.slipway.pipeline.timeseries.query.QueryApi;
 import io.slipway.pipeline.timeseries.rollups.Rollups;
@@ -26,6 +27,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     private final FilesApi files;
     private final ExportApi export;
     private final InfluxApi influx;
+    private final RemoteReadApi remoteRead;
     private final RemoteWriteApi remoteWrite;
     private final PrometheusApi prometheus;
     private final RollupsApi rollups;
@@ -44,6 +46,7 @@ final class DataApi implements Endpoint, AutoCloseable {
         files = new FilesApi(store, clock, folder);
         export = new ExportApi(store);
         influx = new InfluxApi(store, clock, received);
+        remoteRead = new RemoteReadApi(store, maxPoints);
         remoteWrite = new RemoteWriteApi(store, received);
         prometheus = new PrometheusApi(store, clock, maxPoints);
         this.rollups = new RollupsApi(rollups);
@@ -67,6 +70,7 @@ final class DataApi implements Endpoint, AutoCloseable {
             case RollupsApi.PATH -> rollups.respond(request);
             case SinksApi.PATH -> sinks.respond(request);
             case RemoteWriteApi.PATH -> remoteWrite.respond(request);
+            case RemoteReadApi.PATH -> remoteRead.respond(request);
             default -> queries.respond(request);
         };
     }
