@@ -2,7 +2,51 @@
 rule_files:
   - ../../../../packages/M/monitoring/1/files/cluster-rules.yml
   - ../../../../packages/M/monitoring/1/files/problem-rules.yml
+  - ../../../../packages/M/monitoring/1/files/pipeline-rules.yml
 tests:
+  - name: someone is told when alerts on data cannot fire
+    interval: 1m
+    input_series:
+      - {series: 'slipway:pipeline_readable{pipeline="a"}', values: 1 0x9}
+      - {series: 'slipway:pipeline_readable{pipeline="b"}', values: 1x10}
+      - {series: 'slipway:pipeline_reads_refused{pipeline="a"}', values: 0 1x9}
+      - {series: 'slipway:pipeline_reads_refused{pipeline="b"}', values: 0 1x9}
+      - {series: 'slipway:data_rules_failing{rule_group="g"}', values: _ 1x9}
+      - {series: 'slipway:data_rules_valid{app="/m"}', values: 1x2 0x7}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: SlipwayDataAlertsBlind}
+      - eval_time: 8m
+        alertname: SlipwayDataAlertsBlind
+        exp_alerts:
+          - exp_labels: {pipeline: a, severity: critical}
+            exp_annotations:
+              summary: Prometheus cannot read the pipeline a, so alerts on its data do not fire
+              next: slipway app status a/query; with logins, check the option data.token
+      - {eval_time: 2m, alertname: SlipwayDataReadsRefused}
+      - eval_time: 8m
+        alertname: SlipwayDataReadsRefused
+        exp_alerts:
+          - exp_labels: {pipeline: b, severity: critical}
+            exp_annotations:
+              summary: The pipeline b refuses some reads, so their alerts do not fire
+              next: slipway app log b/query
+      - {eval_time: 2m, alertname: SlipwayDataRulesFailing}
+      - eval_time: 8m
+        alertname: SlipwayDataRulesFailing
+        exp_alerts:
+          - exp_labels: {rule_group: g, severity: critical}
+            exp_annotations:
+              summary: The group g of data.rules fails, or takes too long
+              next: the page Rules of Prometheus
+      - {eval_time: 2m, alertname: SlipwayDataRulesInvalid}
+      - eval_time: 8m
+        alertname: SlipwayDataRulesInvalid
+        exp_alerts:
+          - exp_labels: {app: /m, severity: critical}
+            exp_annotations:
+              summary: The option data.rules has a mistake
+              next: slipway app log /m --grep data.rules
+
   - name: a problem lasts through a failover, unless it is silenced or from a task
     interval: 1m
     input_series:

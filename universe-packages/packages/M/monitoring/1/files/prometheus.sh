@@ -42,11 +42,42 @@ if [ -n "${LOGIN:-}" ]; then
       - {target_label: job, replacement: tasks}"
 fi
 
+data_files=
+reads=
+queries=20
+if [ -n "$DATA_PIPELINES$DATA_RULES" ]; then
+  export READ_SECONDS=30
+  sh -c "$DATA" data "$found"
+  data_files=", '$PWD/data-rules.yml', '$PWD/pipeline-rules.yml'"
+  # Groups that wait for a pipeline must not take the places of other queries.
+  queries=$((queries + $(grep -ow rules data-rules.yml pipeline-rules.yml | wc -l)))
+  reader=$login
+  [ -z "${DATA_TOKEN:-}" ] ||
+    reader="authorization: {type: Bearer, credentials: '$(printf %s "$DATA_TOKEN" | tr -d " \t\r\n'")'}"
+  # Only selectors that name a pipeline go to it.
+  for name in $(echo "$DATA_PIPELINES" | tr , '\n' | sort -u); do
+    reads="${reads:-remote_read:}
+  - name: pipeline-$name
+    url: $cluster/service/$name/api/v1/read?pipeline=$name
+    required_matchers: {pipeline: '$name'}
+    read_recent: true
+    remote_timeout: ${READ_SECONDS}s
+    follow_redirects: false
+    $reader"
+  done
+else
+  rm -f data/data-rules.yml
+fi
+if [ -n "$reads" ] && printf '%s\n' "${OWN_CONFIG:-}" | grep -q '^remote_read *:'; then
+  echo "data.pipelines is not used, because prometheus.config has a section remote_read: add the pipelines there" >&2
+  reads=
+fi
+
 cat >&8 <<CONFIG
 global:
   scrape_interval: $INTERVAL
   evaluation_interval: $INTERVAL
-rule_files: ['$PWD/cluster-rules.yml', '$PWD/problem-rules.yml', '$PWD/own-rules.yml']
+rule_files: ['$PWD/cluster-rules.yml', '$PWD/problem-rules.yml', '$PWD/own-rules.yml'$data_files]
 alerting:
   alertmanagers:
     - http_sd_configs:
@@ -78,6 +109,7 @@ scrape_configs:
       - {action: drop, source_labels: [__meta_slipway_port_name], regex: monitoring-login}
   $own_job
 $(printf '%s\n' "${OWN_JOBS:-}" | sed 's/^/  /')
+$reads
 ${OWN_CONFIG:-}
 CONFIG
 
@@ -87,4 +119,4 @@ case $HOST in 127.* | localhost) listen=$address ;; *) listen=:$PORT0 ;; esac
 exec "$found" --config.file=/dev/fd/9 --storage.tsdb.path="$PWD/data" \
   --storage.tsdb.retention.time="$RETENTION" --storage.tsdb.retention.size="$((DISK * 4 / 5))MB" \
   --web.listen-address="$listen" --web.external-url="http://$address/service/$SERVICE/prometheus" \
-  ${LOGIN:+--web.config.file=web.yml}
+  --query.max-concurrency="$queries" ${LOGIN:+--web.config.file=web.yml}

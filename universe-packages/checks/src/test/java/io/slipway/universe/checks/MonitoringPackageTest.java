@@ -46,9 +46,9 @@ class MonitoringPackageTest {
         assertThat(found("(\\w+?)(?:_bucket)?\\{job=", files())).isNotEmpty().isSubsetOf(known);
     }
 
-    /** Promtool takes the place of Prometheus, for each combination of the three secrets. */
+    /** Promtool takes the place of Prometheus, for each combination of the four secrets. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15})
     @Needs(Need.PROMETHEUS)
     void configurationIsValidAndLeavesNoSecretInTheSandbox(int chosen, @TempDir Path sandbox) throws IOException {
         Path program =
@@ -62,9 +62,13 @@ class MonitoringPackageTest {
                 "c",
                 "remote_write:\n  - url: http://a.example/$(s3cret)");
         JsonNode app = PackageSource.named("monitoring")
-                .render("{'service':{'account-token':'%s'},'prometheus':{'scrape-configs':'%s','config':'%s'}}"
+                .render(("{'service':{'account-token':'%s'},'prometheus':{'scrape-configs':'%s','config':'%s'},"
+                                + "'data':{%s}}")
                         .formatted(
-                                (chosen & 1) > 0 ? "a" : "", (chosen & 2) > 0 ? "b" : "", (chosen & 4) > 0 ? "c" : ""))
+                                (chosen & 1) > 0 ? "a" : "",
+                                (chosen & 2) > 0 ? "b" : "",
+                                (chosen & 4) > 0 ? "c" : "",
+                                chosen >= 8 ? "'token':'a','pipelines':'a,b/c,a'" : ""))
                 .at("/apps/0");
         Map<String, String> environment = new HashMap<>();
         app.path("env")
@@ -81,6 +85,8 @@ class MonitoringPackageTest {
                 program.toString(),
                 "MESOS_SANDBOX",
                 sandbox.toString(),
+                "MARATHON_APP_ID",
+                "/monitoring/prometheus",
                 "HOST",
                 "::1",
                 "PORT0",
@@ -91,7 +97,7 @@ class MonitoringPackageTest {
         var result = Commands.attempt(List.of("sh", "-c", app.path("cmd").asText() + " 2>&1"), "", environment);
 
         assertThat(result.exitCode()).as(result.toString()).isZero();
-        assertThat(result.toString()).contains("3 rule files found");
+        assertThat(result.toString()).contains((chosen >= 8 ? 5 : 3) + " rule files found");
         assertThat(text(sandbox)).contains("{{ $labels.kind }}").doesNotContain("s3cret");
     }
 
