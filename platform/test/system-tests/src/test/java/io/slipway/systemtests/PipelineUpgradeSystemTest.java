@@ -1,0 +1,114 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.PreviousRelease;
+import io.slipway.testing.SystemTest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real 0.2.0 with a pipeline under load is upgraded, rolled back, upgraded for good, and its points are converted. */
+@Needs({Need.HISTORY, Need.LOOPBACK_ADDRESSES})
+@SystemTest(part = Part.SERVICES)
+@LongTest(seconds = 600, guards = "timeseries")
+class PipelineUpgradeSystemTest {
+    private static final Duration LONG = Duration.ofMinutes(12);
+
+    @TempDir
+    private Path folder;
+
+    private MasterFleet fleet;
+
+    @Test
+    @Timeout(value = 60, unit = TimeUnit.MINUTES) // the first run builds the previous release
+    void everyAcknowledgedPointIsThereOnceAtEachStage() {
+        Path previous = PreviousRelease.V0_2.unpacked().resolve("bin/slipway");
+        try (var started = new MasterFleet(
+                folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"), "cpus:8;mem:10240;disk:30000")) {
+            fleet = started;
+            nodes().forEach(node -> node.from(previous).with("SLIPWAY_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+            fleet.start();
+            fleet.run("package", "install", "kafka");
+            fleet.run("package", "install", "cassandra", "--wait", "--set", "cassandra.ring-delay-ms=3000");
+            fleet.run("package", "install", "timeseries", "--wait");
+            try (var load = new PointLoad(fleet, address("kafka"))) {
+                load.verify("before the upgrade");
+                // In this order, writers of each release meet the schema program of the other.
+                moveTo(Slipway.LAUNCHER, "after the upgrade", load, "query", "sink", "schema");
+                assertThat(versions()).doesNotContain("0.2.0");
+                moveTo(previous, "after the rollback", load, "query", "sink", "schema");
+                assertThat(versions()).containsOnly("0.2.0");
+                moveTo(Slipway.LAUNCHER, "after the second upgrade", load);
+
+                Slipway.await(
+                        "finalizing",
+                        LONG,
+                        () -> fleet.cli("master", "finalize").exitCode() == 0 ? true : null);
+                runWhileReading(load, "package", "update", "timeseries", "--wait");
+                assertThat(versions()).doesNotContain("0.2.0");
+                runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "convert", "--wait");
+                assertThat(ask("schema", "/storage").path("format").asText()).isEqualTo("chunks");
+                runWhileReading(load, "app", "restart", "/timeseries/query", "--wait");
+            }
+        }
+    }
+
+    private List<RoleProcess> nodes() {
+        return List.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"));
+    }
+
+    /** Restarts the nodes one by one. Tasks keep their release until they are restarted, too. */
+    private void moveTo(Path launcher, String stage, PointLoad load, String... restarted) {
+        for (RoleProcess node : nodes()) {
+            node.terminate();
+            node.from(launcher).start();
+            fleet.awaitAgents();
+        }
+        load.verify(stage);
+        for (String app : restarted) {
+            fleet.run("app", "restart", "/timeseries/" + app, "--wait");
+            load.verify(stage + " and a restart of " + app);
+        }
+    }
+
+    private void runWhileReading(PointLoad load, String... command) {
+        String stage = "'" + String.join(" ", command) + "'";
+        var running = CompletableFuture.runAsync(() -> fleet.run(command));
+        Await.value(stage, LONG, () -> {
+            load.read("during " + stage);
+            return running.isDone() ? true : null;
+        });
+        running.join();
+        load.verify("after " + stage);
+    }
+
+    private List<String> versions() {
+        return Stream.of("schema", "sink", "query")
+                .map(app -> ask(app, "/status").required("version").asText())
+                .toList();
+    }
+
+    private JsonNode ask(String app, String path) {
+        return Slipway.at("http://" + address("timeseries/" + app)).json(path);
+    }
+
+    private String address(String app) {
+        JsonNode task =
+                fleet.frontDoor(fleet.awaitLeader()).awaitRunning(app, 1, LONG).get(0);
+        return task.path("host").asText() + ":" + task.at("/ports/0").asInt();
+    }
+}
