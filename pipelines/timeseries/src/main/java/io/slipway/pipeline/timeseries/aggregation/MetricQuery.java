@@ -1,6 +1,8 @@
 package io.slipway.pipeline.timeseries.aggregation;
 
+import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Tags;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +34,14 @@ public record MetricQuery(
 
     /** Returns a query for the tags of all matching points. */
     public MetricQuery forTags() {
-        return new MetricQuery(metric, startMs, endMs, tags, List.of(), List.of(), 0, false, false);
+        var all = new Sampling(Math.max(1, endMs - startMs + 1), TimeUnit.MILLISECONDS, ZoneOffset.UTC);
+        var count = new Aggregator(Aggregator.Kind.COUNT, all, false, Aggregator.Stamp.FIRST_POINT);
+        return new MetricQuery(metric, startMs, endMs, tags, List.of(), List.of(count), 0, false, false);
+    }
+
+    /** The points that have to be read. */
+    public Selection selection() {
+        return new Selection(startMs, endMs, tags.isEmpty() ? Selection.ANY_SERIES : this::mayMatch);
     }
 
     /** Whether a point with these tags and possibly others can match. */

@@ -34,7 +34,7 @@ public final class InstallationTable {
 
     /** Whether the keyspace exists and can have points. */
     public boolean isMigrated() {
-        return has("points");
+        return has("tags");
     }
 
     /** Records that the keyspace is created by a definition that keeps installations apart. */

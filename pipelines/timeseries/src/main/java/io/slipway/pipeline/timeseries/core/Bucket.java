@@ -10,6 +10,11 @@ public record Bucket(long startMs) implements Comparable<Bucket> {
         return new Bucket(Math.floorDiv(atMs, LENGTH_MS) * LENGTH_MS);
     }
 
+    /** Its last millisecond. */
+    public long lastMs() {
+        return startMs + LENGTH_MS - 1;
+    }
+
     @Override
     public int compareTo(Bucket other) {
         return Long.compare(startMs, other.startMs);

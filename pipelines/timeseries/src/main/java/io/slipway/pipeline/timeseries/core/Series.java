@@ -23,14 +23,24 @@ public record Series(String metric, Tags tags) {
      * @throws IllegalArgumentException if {@code text} has another format
      */
     public static Series parse(String text) {
-        int open = 0;
-        while (open < text.length() && text.charAt(open) != '{') {
-            open += text.charAt(open) == '\\' ? 2 : 1;
-        }
+        int open = openingBrace(text);
         if (open >= text.length() || !text.endsWith("}")) {
             throw new IllegalArgumentException("series '" + text + "': expected metric{tag=value,...}");
         }
         return new Series(
                 Tags.unescape(text.substring(0, open)), Tags.parse(text.substring(open + 1, text.length() - 1)));
+    }
+
+    /** The {@link Tags#text} in a result of {@link #text}. */
+    public static String tagsOf(String text) {
+        return text.substring(openingBrace(text) + 1, text.length() - 1);
+    }
+
+    private static int openingBrace(String text) {
+        int open = 0;
+        while (open < text.length() && text.charAt(open) != '{') {
+            open += text.charAt(open) == '\\' ? 2 : 1;
+        }
+        return open;
     }
 }

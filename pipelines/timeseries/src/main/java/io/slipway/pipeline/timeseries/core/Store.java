@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** Stores points. Writing is idempotent: a point written twice is one point. Thread-safe. */
+/** The points of a keyspace, with their layouts and names. Throws {@link StoreException}s. Thread-safe. */
 public interface Store {
     /** Gets the points that are read. Returns false to stop. */
     @FunctionalInterface
@@ -12,29 +12,59 @@ public interface Store {
         boolean accept(Tags series, String detail, long atMs, Value value);
     }
 
-    /** Writes points of one series and bucket. The future completes when all are stored. */
+    /** For reading and deleting. Points that are written there do not add their tags to the lists. */
+    Storage storage();
+
+    /** As {@link Storage#write}, for points of one metric. */
     CompletionStage<Void> write(List<StoredPoint> points);
 
-    /**
-     * Passes the points of {@code metric} between two times, both inclusive, to {@code reader}: series by series, each
-     * ordered by time. Only reads series whose tags match {@code filter}.
-     */
-    void read(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader);
-
-    /** Records that a series has no value from the times of {@code ends} on. Their values mean nothing. */
+    /** Records that series of one metric have no value from the times of {@code ends} on. Their values mean nothing. */
     CompletionStage<Void> writeEnds(List<StoredPoint> ends);
 
+    /**
+     * Passes the points of {@code metric} between two times, both inclusive, to {@code reader}: by bucket, series and
+     * time. Only reads series whose tags match {@code filter}.
+     */
+    default void read(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
+        read(Track.pointsOf(metric), new Selection(startMs, endMs, filter), reader);
+    }
+
+    private void read(Track track, Selection selection, Reader reader) {
+        for (Bucket bucket : storage().buckets(track, selection.startMs(), selection.endMs())) {
+            for (Cursor chunks = storage().scan(track, selection.in(bucket)); chunks.hasNext(); ) {
+                Chunk chunk = chunks.next();
+                Tags series = Tags.parse(chunk.series());
+                Points points = chunk.points();
+                for (int i = 0; i < points.size(); i++) {
+                    if (!reader.accept(series, points.detail(i), points.time(i), points.value(i))) {
+                        return;
+                    }
+                }
+            }
+        }
+    }
+
     /** As {@link #read}, for what {@link #writeEnds} recorded. */
-    void readEnds(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader);
+    default void readEnds(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
+        read(Track.endsOf(metric), new Selection(startMs, endMs, filter), reader);
+    }
 
     /** Removes the points and ends between two times, both inclusive, of the series that match {@code filter}. */
-    void delete(String metric, long startMs, long endMs, Predicate<Tags> filter);
-
-    /** Removes two points of one series and bucket, and those that {@link #read} has between them. */
-    CompletionStage<Void> delete(StoredPoint first, StoredPoint last);
+    default void delete(String metric, long startMs, long endMs, Predicate<Tags> filter) {
+        for (Track track : List.of(Track.pointsOf(metric), Track.endsOf(metric))) {
+            for (Bucket bucket : storage().buckets(track, startMs, endMs)) {
+                storage().deleteInBucket(track, new Selection(startMs, endMs, filter).in(bucket));
+            }
+        }
+    }
 
     /** Removes the points of a bucket that later ones correct ({@link Layout#identity}). Returns their number. */
-    int removeSuperseded(String metric, Bucket bucket);
+    default int removeSuperseded(String metric, Bucket bucket) {
+        String identity = layouts().of(metric).identity();
+        return identity == null
+                ? 0
+                : new SupersededPoints(storage(), Track.pointsOf(metric), bucket, Tags.escaped(identity)).remove();
+    }
 
     /** A {@link StoredPoint#versionUs} that is higher than all that this store has returned. */
     long nextVersionUs();
@@ -45,25 +75,12 @@ public interface Store {
     /** Sets the layout of a metric without points. Returns when all writers use it. */
     void setLayout(String metric, Layout layout);
 
-    /** Whether {@code metric} has a point in {@code bucket}; the index also has buckets that were emptied. */
-    default boolean hasPoints(String metric, Bucket bucket) {
-        boolean[] found = {false};
-        read(
-                metric,
-                bucket.startMs(),
-                bucket.startMs() + Bucket.LENGTH_MS - 1,
-                tags -> true,
-                (series, detail, atMs, value) -> {
-                    found[0] = true;
-                    return false;
-                });
-        return found[0];
-    }
-
     /** Whether {@code metric} has any point. */
     default boolean hasPoints(String metric) {
         return buckets(metric, Point.YEAR_1_MS, Point.YEAR_10000_MS).stream()
-                .anyMatch(bucket -> hasPoints(metric, bucket));
+                .anyMatch(bucket -> storage()
+                        .scan(Track.pointsOf(metric), Selection.ALL.in(bucket))
+                        .hasNext());
     }
 
     /** Leaves {@code metric} out of {@link #listedMetrics} until it is found to have points. */
@@ -72,11 +89,15 @@ public interface Store {
     /** The {@link #metricNames} that users are offered: without metrics whose points they have deleted. */
     List<String> listedMetrics();
 
-    /** The buckets between two times in which {@code metric} has points, the earliest first. */
-    List<Bucket> buckets(String metric, long startMs, long endMs);
+    /** The buckets between two times in which {@code metric} has or had points, the earliest first. */
+    default List<Bucket> buckets(String metric, long startMs, long endMs) {
+        return storage().buckets(Track.pointsOf(metric), startMs, endMs);
+    }
 
     /** Names of all metrics, sorted. */
-    List<String> metricNames();
+    default List<String> metricNames() {
+        return storage().metricNames();
+    }
 
     /** Names of all tags, sorted. */
     List<String> tagNames();

@@ -1,5 +1,10 @@
 package io.slipway.pipeline.timeseries.core;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** A request to the store failed. */
 public final class StoreException extends RuntimeException {
     private final Kind kind;
@@ -13,9 +18,38 @@ public final class StoreException extends RuntimeException {
     }
 
     /** Also for tests of what depends on a store. */
-    public StoreException(Kind kind, String message, Throwable cause) {
+    public StoreException(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;
+    }
+
+    /** A failure of the kind {@link Kind#RETRY} without another cause. */
+    public static StoreException retry(String message) {
+        return new StoreException(Kind.RETRY, message, null);
+    }
+
+    /** Waits for a result of the store, and throws its failure as it is. */
+    public static <T> T await(CompletionStage<T> result) {
+        try {
+            return result.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof StoreException failure ? failure : e;
+        }
+    }
+
+    /** Does the work for each item, also if it fails for some, and then throws the first failure. */
+    public static <T> void tryEach(Iterable<T> items, Consumer<T> work) {
+        StoreException first = null;
+        for (T item : items) {
+            try {
+                work.accept(item);
+            } catch (StoreException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
     }
 
     /** The HTTP status that tells clients whether to repeat a request. */

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.core;
 
-import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A point with the keys of the store: {@code (series, bucket)} is the partition, {@code (atMs, detail)} the row in it.
@@ -18,11 +18,14 @@ public record StoredPoint(
         long atMs,
         String detail,
         long detailNames,
-        BigDecimal value,
+        Value value,
         long versionUs) {
+    /** The approximate size of a row on the wire, without its detail. */
+    public static final int ROW_BYTES = 40;
+
     /** Creates a point whose version is the time of writing. */
     public StoredPoint(
-            String metric, String series, Bucket bucket, long atMs, String detail, long detailNames, BigDecimal value) {
+            String metric, String series, Bucket bucket, long atMs, String detail, long detailNames, Value value) {
         this(metric, series, bucket, atMs, detail, detailNames, value, 0);
     }
 
@@ -31,13 +34,23 @@ public record StoredPoint(
         return new StoredPoint(metric, series, bucket, atMs, detail, detailNames, value, us);
     }
 
+    /** Another point with the same metric and tags. */
+    public StoredPoint at(long otherMs, Value other) {
+        return new StoredPoint(metric, series, Bucket.of(otherMs), otherMs, detail, detailNames, other);
+    }
+
+    /** Whether {@code other} has the same series and bucket. */
+    public boolean isBeside(@Nullable StoredPoint other) {
+        return other != null && bucket.startMs() == other.bucket.startMs() && series.equals(other.series);
+    }
+
     /** Adds the keys to {@code point}. */
     public static StoredPoint of(Point point, Layouts layouts) {
         var series = new StringBuilder(64);
         Tags.escapeTo(series, point.metric());
         series.append('{');
         int open = series.length();
-        var detail = new StringBuilder(256);
+        var detail = new StringBuilder();
         Layout layout = layouts.of(point.metric());
         for (var tag : point.tags().values().entrySet()) {
             boolean inSeries = layout.isSeriesTag(tag.getKey());
@@ -51,7 +64,7 @@ public record StoredPoint(
                 point.atMs(),
                 detail.toString(),
                 Tags.hashOfNames(detail),
-                point.value().asDecimal());
+                point.value());
     }
 
     /** The row that a {@link Store.Reader} got, with the keys under which it is stored. */
@@ -63,12 +76,12 @@ public record StoredPoint(
                 atMs,
                 detail,
                 Tags.hashOfNames(detail),
-                value.asDecimal());
+                value);
     }
 
     /** The approximate size of this row on the wire. */
     public int sizeBytes() {
-        return detail.length() + 40;
+        return detail.length() + ROW_BYTES;
     }
 
     private static void append(StringBuilder out, int start, String name, String value) {

@@ -67,7 +67,8 @@ public final class StoredPointReader {
         if (atMs < bucket.startMs() || atMs >= bucket.startMs() + Bucket.LENGTH_MS) {
             bucket = Bucket.of(atMs);
         }
-        return new StoredPoint(metric, series.close(), bucket, atMs, detail.text(), last.detailNames(), value);
+        return new StoredPoint(
+                metric, series.close(), bucket, atMs, detail.text(), last.detailNames(), Value.of(value));
     }
 
     private boolean skip(byte[] text) {

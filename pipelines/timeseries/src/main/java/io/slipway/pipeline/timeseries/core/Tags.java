@@ -169,6 +169,15 @@ public final class Tags implements Comparable<Tags> {
         return hash;
     }
 
+    /** A hash of any text, long enough to stand for it. */
+    public static long hash(String text) {
+        long hash = 0xcbf29ce484222325L;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash ^ text.charAt(i)) * HASH_FACTOR;
+        }
+        return hash ^ hash >>> 32;
+    }
+
     /** Continues {@link #hashOfNames} with a further name, escaped and with its {@code =}. */
     static long hashOfNames(long before, byte[] ascii, int from, int to) {
         long hash = before;
@@ -185,7 +194,7 @@ public final class Tags implements Comparable<Tags> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Tags tags && values.equals(tags.values);
+        return this == other || (other instanceof Tags tags && values.equals(tags.values));
     }
 
     @Override

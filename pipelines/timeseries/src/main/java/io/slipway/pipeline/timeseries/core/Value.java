@@ -33,6 +33,11 @@ public sealed interface Value {
         return new Real(number);
     }
 
+    /** The result of a calculation. JSON has no infinity: a sum that overflows becomes the largest double. */
+    static Value finite(double number) {
+        return of(Double.isInfinite(number) ? Math.copySign(Double.MAX_VALUE, number) : number);
+    }
+
     /** Converts the result of {@link #asDecimal} back. */
     static Value of(BigDecimal number) {
         if (number.scale() <= 0 && number.precision() - number.scale() <= 18) {

@@ -31,6 +31,12 @@ final class LineProtocol {
     private int line = 1;
     private int rejected;
 
+    /** The last line up to its fields, and what that means: the next one often begins the same. */
+    private String head = "";
+
+    private String measurement = "";
+    private Tags tags = Tags.NONE;
+
     /**
      * @param nowMs the time of lines without one
      * @param points gets the points of each line
@@ -92,29 +98,50 @@ final class LineProtocol {
     }
 
     private List<Point> line() {
-        String measurement = name(", ", "measurement");
-        var tags = new TreeMap<String, String>();
-        while (!isAtEnd() && text.charAt(at) == ',') {
-            at++;
-            String name = name("=, ", "tag");
-            expect('=', "after tag " + name);
-            if (tags.put(name, name(", ", "value of tag " + name)) != null) {
-                throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
-            }
+        if (!head.isEmpty() && text.startsWith(head, at)) {
+            at += head.length();
+        } else {
+            readHead();
         }
-        if (tags.isEmpty()) {
-            tags.put("measurement", measurement); // each point needs a tag
-        }
-        expect(' ', "before the fields");
         skipSpaces();
         Map<String, Value> fields = fields();
         skipSpaces();
         long atMs = isAtEnd() ? nowMs : time();
-        Tags all = Tags.of(tags);
         List<Point> parsed = new ArrayList<>(fields.size());
         fields.forEach((field, value) -> parsed.add(
-                new Point(field.equals("value") ? measurement : measurement + "." + field, all, atMs, value)));
+                new Point(field.equals("value") ? measurement : measurement + "." + field, tags, atMs, value)));
         return parsed;
+    }
+
+    private void readHead() {
+        int from = at;
+        head = "";
+        measurement = name(", ", "measurement", "");
+        var found = new TreeMap<String, String>();
+        while (!isAtEnd() && text.charAt(at) == ',') {
+            at++;
+            String name = name("=, ", "tag", "");
+            expect('=', "after tag ", name);
+            if (found.put(name, name(", ", "value of tag ", name)) != null) {
+                throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
+            }
+        }
+        if (found.isEmpty()) {
+            found.put("measurement", measurement); // each point needs a tag
+        }
+        expect(' ', "before the fields", "");
+        tags = Tags.of(found);
+        head = text.substring(from, at);
+    }
+
+    /** Whether a token has only up to 19 digits, and perhaps a minus and a point: much faster than a pattern. */
+    private static boolean isPlain(String token, boolean mayHavePoint) {
+        int digits = 0;
+        for (int i = 0; i < token.length(); i++) {
+            digits += token.charAt(i) >= '0' && token.charAt(i) <= '9' ? 1 : 0;
+        }
+        int others = (token.startsWith("-") ? 1 : 0) + (mayHavePoint && token.indexOf('.') >= 0 ? 1 : 0);
+        return digits > 0 && digits <= 19 && digits + others == token.length();
     }
 
     private void skipSpaces() {
@@ -123,16 +150,16 @@ final class LineProtocol {
         }
     }
 
-    private void expect(char expected, String where) {
+    private void expect(char expected, String where, String name) {
         if (isAtEnd() || text.charAt(at) != expected) {
-            throw new IllegalArgumentException("expected '" + expected + "' " + where + ", found "
+            throw new IllegalArgumentException("expected '" + expected + "' " + where + name + ", found "
                     + (isAtEnd() ? "the end of the line" : "'" + text.charAt(at) + "'"));
         }
         at++;
     }
 
     /** Reads up to one of {@code ends}. A backslash escapes these, and stands for itself before other characters. */
-    private String name(String ends, String what) {
+    private String name(String ends, String what, String of) {
         var name = new StringBuilder();
         while (!isAtEnd() && ends.indexOf(text.charAt(at)) < 0) {
             char c = text.charAt(at++);
@@ -142,7 +169,7 @@ final class LineProtocol {
             name.append(c);
         }
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("the " + what + " is empty");
+            throw new IllegalArgumentException("the " + what + of + " is empty");
         }
         return name.toString();
     }
@@ -151,8 +178,8 @@ final class LineProtocol {
     private Map<String, Value> fields() {
         Map<String, Value> fields = new TreeMap<>();
         while (true) {
-            String name = name("=, ", "name of a field");
-            expect('=', "after field " + name);
+            String name = name("=, ", "name of a field", "");
+            expect('=', "after field ", name);
             Value value = !isAtEnd() && text.charAt(at) == '"' ? skipText(name) : number(name);
             if (value != null) {
                 fields.put(name, value);
@@ -195,7 +222,9 @@ final class LineProtocol {
             default -> {
                 boolean whole = token.endsWith("i") || token.endsWith("u");
                 String digits = whole ? token.substring(0, token.length() - 1) : token;
-                if (digits.matches(whole ? "-?\\d{1,20}" : "[+-]?(\\d{1,400}(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?")) {
+                if (isPlain(digits, !whole)
+                        || digits.matches(
+                                whole ? "-?\\d{1,20}" : "[+-]?(\\d{1,400}(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?")) {
                     if (whole) {
                         checkRange(field, token, new BigInteger(digits));
                     }
@@ -221,7 +250,7 @@ final class LineProtocol {
             at++;
         }
         String token = text.substring(from, at).strip();
-        if (!token.matches("-?\\d{1,19}")) {
+        if (!isPlain(token, false)) {
             throw new IllegalArgumentException("the timestamp is '" + token + "', expected a whole number");
         }
         try {

@@ -5,19 +5,30 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Groups rows into batches for one partition of the store. A batch is ready when it is full, when its series has
  * reached the next bucket, when its rows have waited long enough, or when all buffered rows use too much memory; then
- * the oldest is ready first. Not thread-safe.
+ * the oldest is ready first.
+ *
+ * <p>For chunks, a batch has rows of all series of a metric. Only one of each metric is written at a time, so that a
+ * repeated write cannot overtake a correction. Not thread-safe.
  */
 final class Batcher {
     /** Below the 50 KiB at which Cassandra refuses a batch by default. */
     private static final int MAX_BYTES = 36 * 1024;
+
+    /** The same for a batch of a whole metric: some thousand rows. */
+    private static final int MAX_METRIC_BYTES = 512 * 1024;
+
+    /** In the key of such a batch. */
+    private static final long ALL_BUCKETS = Long.MIN_VALUE;
 
     /** The approximate memory of a row in addition to its message and texts, in bytes. */
     private static final int OVERHEAD = 400;
@@ -44,6 +55,9 @@ final class Batcher {
         private int attempts;
         private long lastAtMs = Long.MIN_VALUE;
         private boolean sorted = true;
+
+        /** Null for a batch of one partition. */
+        private @Nullable String metric;
 
         Batch(List<Pending> rows, long openedMs) {
             this.rows = rows;
@@ -85,6 +99,9 @@ final class Batcher {
     private final long maxBytes;
     private final Map<Key, Batch> open = new LinkedHashMap<>();
     private final Deque<Batch> ready = new ArrayDeque<>();
+    private final Set<String> writing = new HashSet<>();
+    private boolean byMetric;
+    private int readyRows;
     private long bufferedBytes;
     private int bufferedRows;
 
@@ -97,17 +114,30 @@ final class Batcher {
         this.maxBytes = maxBytes;
     }
 
+    /** Sets whether further rows are batched for chunks. */
+    void setByMetric(boolean byMetric) {
+        this.byMetric = byMetric;
+    }
+
+    /** Reports that a result of {@link #next} is stored or given up. */
+    void finished(Batch batch) {
+        writing.remove(batch.metric);
+    }
+
     void add(Pending row, long nowMs) {
         StoredPoint point = row.point();
-        var key = new Key(point.series(), point.bucket().startMs());
+        var key = byMetric
+                ? new Key(point.metric(), ALL_BUCKETS)
+                : new Key(point.series(), point.bucket().startMs());
         Batch batch = open.get(key);
         int size = point.sizeBytes();
-        if (batch != null && batch.sizeBytes + size > MAX_BYTES) {
+        if (batch != null && batch.sizeBytes + size > (byMetric ? MAX_METRIC_BYTES : MAX_BYTES)) {
             close(key, batch);
             batch = null;
         }
         if (batch == null) {
             batch = new Batch(new ArrayList<>(), nowMs);
+            batch.metric = byMetric ? point.metric() : null;
             open.put(key, batch);
             closeBucketBefore(key);
         }
@@ -119,7 +149,7 @@ final class Batcher {
         batch.memoryBytes += memory;
         bufferedBytes += memory;
         bufferedRows++;
-        if (batch.rows.size() >= maxRows) {
+        if (!byMetric && batch.rows.size() >= maxRows) {
             close(key, batch);
         }
     }
@@ -131,19 +161,36 @@ final class Batcher {
      */
     @Nullable
     Batch next(long nowMs, long lingerMs) {
-        if (!open.isEmpty()) {
-            Map.Entry<Key, Batch> oldest = open.entrySet().iterator().next();
-            long waitedMs = nowMs - oldest.getValue().openedMs;
-            if (ready.isEmpty() ? isFull() || waitedMs >= lingerMs : waitedMs >= MAX_WAIT_MS) {
-                close(oldest.getKey(), oldest.getValue());
+        Batch batch = firstReady();
+        for (Map.Entry<Key, Batch> oldest : open.entrySet()) {
+            if (!writing.contains(oldest.getValue().metric)) {
+                long waitedMs = nowMs - oldest.getValue().openedMs;
+                if (batch == null ? isFull() || waitedMs >= lingerMs : waitedMs >= MAX_WAIT_MS) {
+                    close(oldest.getKey(), oldest.getValue());
+                    batch = firstReady();
+                }
+                break;
             }
         }
-        Batch batch = ready.poll();
         if (batch != null) {
+            ready.remove(batch);
+            readyRows -= batch.rows.size();
             bufferedBytes -= batch.memoryBytes;
             bufferedRows -= batch.rows.size();
+            if (batch.metric != null) {
+                writing.add(batch.metric);
+            }
         }
         return batch;
+    }
+
+    private @Nullable Batch firstReady() {
+        for (Batch batch : ready) {
+            if (!writing.contains(batch.metric)) {
+                return batch;
+            }
+        }
+        return null;
     }
 
     /** The memory that buffered rows use. */
@@ -151,9 +198,9 @@ final class Batcher {
         return bufferedBytes;
     }
 
-    /** The number of batches that only wait for the store. */
+    /** The number of batches that only wait for the store. That of a metric counts as many as it has rows for. */
     int readyBatches() {
-        return ready.size();
+        return Math.max(ready.size(), readyRows / maxRows);
     }
 
     int bufferedRows() {
@@ -180,5 +227,6 @@ final class Batcher {
     private void close(Key key, Batch batch) {
         open.remove(key);
         ready.add(batch);
+        readyRows += batch.rows.size();
     }
 }

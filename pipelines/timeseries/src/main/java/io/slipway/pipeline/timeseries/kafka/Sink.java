@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -200,6 +201,7 @@ public final class Sink {
         if (records.isEmpty()) {
             return;
         }
+        batcher.setByMetric(store.storage().lastKnownFormat() != StorageFormat.ROWS);
         Layouts current = store.layouts();
         if (!current.equals(layouts)) {
             layouts = current;
@@ -314,8 +316,11 @@ public final class Sink {
         Batcher.Batch batch = Objects.requireNonNull(write.batch());
         inFlightBatches--;
         if (write.error() == null) {
-            corrections.onWritten(batch.rows().get(0).point(), now);
-            batch.rows().forEach(row -> row.chunk().finishOne());
+            batcher.finished(batch);
+            for (Batcher.Pending row : batch.rows()) {
+                corrections.onWritten(row.point(), now);
+                row.chunk().finishOne();
+            }
             // That of the first row, which has waited longest.
             delays.add(batch.rows().size(), now - batch.rows().get(0).message().timestamp(), now);
             pointsStored.add(batch.rows().size());
@@ -329,6 +334,7 @@ public final class Sink {
                 ? wrapped.getCause()
                 : write.error();
         if (cause instanceof StoreException refusal && refusal.kind() == StoreException.Kind.REFUSED) {
+            batcher.finished(batch);
             handleRefused(batch, refusal, now);
         } else {
             retry(batch, cause, now);

@@ -53,11 +53,12 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
 
     @Override
     public List<Series> evaluate(Steps steps, Source source) {
+        if (!kind.hasParameter() && kind != Kind.STDDEV && kind != Kind.STDVAR) {
+            return totals(steps, source);
+        }
         Map<Map<String, String>, List<Series>> groups = new LinkedHashMap<>();
         for (Series one : of.evaluate(steps, source)) {
-            var group = new TreeMap<>(without ? one.unnamed() : one.labels());
-            group.keySet().removeIf(label -> without == labels.contains(label));
-            groups.computeIfAbsent(group, key -> new ArrayList<>()).add(one);
+            groups.computeIfAbsent(groupOf(one), key -> new ArrayList<>()).add(one);
         }
         List<Series> result = new ArrayList<>();
         if (kind == Kind.COUNT_VALUES && parameter instanceof Text label) {
@@ -71,6 +72,29 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
         }
         groups.forEach((group, members) -> result.add(new Series(group, combined(members, numbers))));
         return result;
+    }
+
+    private Map<String, String> groupOf(Series series) {
+        var group = new TreeMap<>(without ? series.unnamed() : series.labels());
+        group.keySet().removeIf(label -> without == labels.contains(label));
+        return group;
+    }
+
+    /** For the kinds that need no series twice. */
+    private List<Series> totals(Steps steps, Source source) {
+        Map<Map<String, String>, RunningTotal> groups = new LinkedHashMap<>();
+        of.stream(steps, source, (rank, one) -> {
+            groups.computeIfAbsent(groupOf(one), key -> {
+                        source.allowance().hold(steps.count());
+                        return new RunningTotal(kind, steps.count(), rank);
+                    })
+                    .add(rank, one.values());
+            source.allowance().check(groups.size(), groups.keySet()::stream);
+        });
+        return groups.entrySet().stream()
+                .sorted(Comparator.comparing(group -> group.getValue().rank()))
+                .map(group -> new Series(group.getKey(), group.getValue().values()))
+                .toList();
     }
 
     private double[] combined(List<Series> members, double[] numbers) {
@@ -88,16 +112,10 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
 
     private double combined(double[] values, double number) {
         return switch (kind) {
-            case SUM -> Arrays.stream(values).sum();
-            case AVG -> Arrays.stream(values).sum() / values.length;
-            case MIN -> Arrays.stream(values).min().orElse(Double.NaN);
-            case MAX -> Arrays.stream(values).max().orElse(Double.NaN);
-            case COUNT -> values.length;
-            case GROUP -> 1;
             case STDVAR -> Statistics.variance(values);
             case STDDEV -> Math.sqrt(Statistics.variance(values));
             case QUANTILE -> Statistics.quantile(number, values);
-            default -> throw new IllegalStateException(kind + " has several results");
+            default -> throw new IllegalStateException(kind + " is calculated elsewhere");
         };
     }
 

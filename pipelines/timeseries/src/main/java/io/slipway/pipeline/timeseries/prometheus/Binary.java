@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param bool whether a comparison returns 0 or 1, instead of the values for which it is true
  */
 record Binary(Operator operator, boolean bool, Matching matching, Expression left, Expression right)
-        implements Expression {
+        implements Expression.Streaming {
     /** Operators, those that bind weakest first. Longer ones first, so that {@code >=} is not {@code >}. */
     enum Operator {
         EQUAL("==", 2),
@@ -81,22 +81,25 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
     }
 
     @Override
-    public List<Series> evaluate(Steps steps, Source source) {
-        List<Series> first = left.evaluate(steps, source);
-        List<Series> second = right.evaluate(steps, source);
-        if (left.isNumber() || right.isNumber()) {
-            boolean numberFirst = left.isNumber() && !right.isNumber();
-            double[] number = (numberFirst ? first : second).get(0).values();
-            return (numberFirst ? second : first)
-                    .stream()
-                            .map(one -> new Series(
-                                    filters() ? one.labels() : one.unnamed(),
-                                    numberFirst
-                                            ? combined(number, one.values(), one.values())
-                                            : combined(one.values(), number, one.values())))
-                            .toList();
+    public void stream(Steps steps, Source source, Receiver receiver) {
+        if (!left.isNumber() && !right.isNumber()) {
+            Expression both = (at, from) -> matched(left.evaluate(at, from), right.evaluate(at, from));
+            both.stream(steps, source, receiver);
+            return;
         }
-        return matched(first, second);
+        boolean numberFirst = !right.isNumber();
+        double[] number = Expression.number(numberFirst ? left : right, steps, source);
+        (numberFirst ? right : left)
+                .stream(
+                        steps,
+                        source,
+                        (rank, one) -> receiver.accept(
+                                rank,
+                                new Series(
+                                        filters() ? one.labels() : one.unnamed(),
+                                        numberFirst
+                                                ? combined(number, one.values(), one.values())
+                                                : combined(one.values(), number, one.values()))));
     }
 
     private List<Series> matched(List<Series> first, List<Series> second) {

@@ -1,20 +1,63 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Points;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An expression of PromQL. */
 interface Expression {
-    /** Reads the samples of a selector between two times; the first is not included. The end of a series is NaN. */
+    /** The stored samples, for one request. */
     interface Source {
-        Map<Map<String, String>, Samples> read(Selector selector, long afterMs, long untilMs, boolean withEnds);
+        /** Reads the series of a selector between two times; the first is not included. */
+        void read(Selector selector, long afterMs, long untilMs, boolean withEnds, SeriesReader reader);
+
+        Allowance allowance();
+    }
+
+    /** Gets the samples of one series after the other. */
+    interface SeriesReader {
+        /**
+         * @param chunks must be read to their end
+         * @param ends the times at which the series ended, if they were asked for
+         */
+        void accept(Map<String, String> labels, Cursor chunks, @Nullable Points ends);
+    }
+
+    /** Gets results one by one. Sorted by their ranks, they have the order of the answer. */
+    interface Receiver {
+        void accept(String rank, Series series);
+    }
+
+    /** An expression that needs only one series at a time. */
+    interface Streaming extends Expression {
+        @Override
+        void stream(Steps steps, Source source, Receiver receiver);
+
+        @Override
+        default List<Series> evaluate(Steps steps, Source source) {
+            return Results.of(this, steps, source);
+        }
     }
 
     /** The values for all steps. A number is one series without labels. */
     List<Series> evaluate(Steps steps, Source source);
+
+    /** Passes on the same series, if possible without holding them all. */
+    default void stream(Steps steps, Source source, Receiver receiver) {
+        for (Series one : evaluate(steps, source)) {
+            source.allowance().hold(-steps.count()); // the receiver counts what it keeps
+            receiver.accept("", one);
+        }
+    }
 
     /** Whether the result is a number and not a set of series. */
     default boolean isNumber() {
@@ -62,7 +105,7 @@ interface Expression {
         long offsetMs();
 
         /** All samples for the steps and the ranges before them. */
-        Map<Map<String, String>, Samples> samples(Steps steps, Source source);
+        void samples(Steps steps, Source source, boolean withEnds, SeriesReader reader);
     }
 
     /**
@@ -70,26 +113,26 @@ interface Expression {
      *
      * @param rangeMs 0 without a range
      */
-    record Selector(List<Matcher> matchers, long rangeMs, long offsetMs) implements Range {
+    record Selector(List<Matcher> matchers, long rangeMs, long offsetMs) implements Range, Streaming {
         @Override
-        public List<Series> evaluate(Steps steps, Source source) {
+        public void stream(Steps steps, Source source, Receiver receiver) {
             if (rangeMs > 0) {
                 throw new IllegalArgumentException(
                         "a range such as [5m] needs a function such as rate or avg_over_time");
             }
-            return last(WindowFunction.LAST_OVER_TIME).evaluate(steps, source);
+            last(WindowFunction.LAST_OVER_TIME).stream(steps, source, receiver);
         }
 
         /** A function of the last sample before each step. Only here do the ends of series count. */
-        Expression last(WindowFunction function) {
-            return (steps, source) -> new Window(
+        Streaming last(WindowFunction function) {
+            return (steps, source, receiver) -> new Window(
                             function, new Selector(matchers, steps.lookbackMs(), offsetMs), List.of())
-                    .evaluate(steps, (selector, after, until, ignored) -> source.read(selector, after, until, true));
+                    .stream(steps, source, true, receiver);
         }
 
         @Override
-        public Map<Map<String, String>, Samples> samples(Steps steps, Source source) {
-            return source.read(this, steps.startMs() - offsetMs - rangeMs, steps.endMs() - offsetMs, false);
+        public void samples(Steps steps, Source source, boolean withEnds, SeriesReader reader) {
+            source.read(this, steps.startMs() - offsetMs - rangeMs, steps.endMs() - offsetMs, withEnds, reader);
         }
     }
 
@@ -105,7 +148,7 @@ interface Expression {
         }
 
         @Override
-        public Map<Map<String, String>, Samples> samples(Steps steps, Source source) {
+        public void samples(Steps steps, Source source, boolean withEnds, SeriesReader reader) {
             long after = steps.startMs() - offsetMs - rangeMs;
             long first = (Math.floorDiv(after, intervalMs) + 1) * intervalMs;
             long count = Math.floorDiv(steps.endMs() - offsetMs - first, intervalMs) + 1;
@@ -113,71 +156,68 @@ interface Expression {
                 throw new IllegalArgumentException("a subquery has " + count + " intervals of " + intervalMs / 1000.0
                         + " s, expected at most " + MAX_RESULTS + "; use a longer interval");
             }
-            Map<Map<String, String>, Samples> all = new java.util.LinkedHashMap<>();
             if (count <= 0) {
-                return all;
+                return;
             }
             var inner = new Steps(first, intervalMs, (int) count, steps.lookbackMs());
-            for (Series one : of.evaluate(inner, source)) {
-                var samples = new Samples();
-                for (int i = 0; i < inner.count(); i++) {
-                    if (!Double.isNaN(one.values()[i])) {
-                        samples.add(inner.at(i), one.values()[i]);
-                    }
-                }
-                all.put(one.labels(), samples);
-            }
-            return all;
+            of.stream(inner, source, (rank, one) -> {
+                int[] present = IntStream.range(0, inner.count())
+                        .filter(i -> !Double.isNaN(one.values()[i]))
+                        .toArray();
+                var points = new Points(
+                        Arrays.stream(present).mapToLong(inner::at).toArray(),
+                        Arrays.stream(present).mapToDouble(i -> one.values()[i]).toArray(),
+                        null,
+                        null,
+                        null);
+                reader.accept(
+                        one.labels(),
+                        Cursor.of(Stream.ofNullable(Chunk.of("", points)).toList()),
+                        null);
+            });
         }
     }
 
     /** A function of a range. */
-    record Window(WindowFunction function, Range range, List<Expression> parameters) implements Expression {
+    record Window(WindowFunction function, Range range, List<Expression> parameters) implements Streaming {
         @Override
-        public List<Series> evaluate(Steps steps, Source source) {
-            double[][] numbers =
-                    parameters.stream().map(one -> number(one, steps, source)).toArray(double[][]::new);
-            List<Series> result = new ArrayList<>();
-            range.samples(steps, source).forEach((labels, samples) -> {
-                double[] values = values(samples, steps, numbers);
-                var series = new Series(labels, values);
-                result.add(function.keepsName() ? series : new Series(series.unnamed(), values));
-            });
-            return result;
+        public void stream(Steps steps, Source source, Receiver receiver) {
+            stream(steps, source, false, receiver);
         }
 
-        private double[] values(Samples samples, Steps steps, double[][] numbers) {
-            var values = new double[steps.count()];
-            var parameters = new double[numbers.length];
-            int from = 0;
-            int to = 0;
-            for (int i = 0; i < values.length; i++) {
-                long end = steps.at(i) - range.offsetMs();
-                from = samples.until(end - range.rangeMs(), from);
-                to = samples.until(end, Math.max(from, to));
-                for (int p = 0; p < parameters.length; p++) {
-                    parameters[p] = numbers[p][i];
+        private void stream(Steps steps, Source source, boolean withEnds, Receiver receiver) {
+            double[][] numbers =
+                    parameters.stream().map(one -> number(one, steps, source)).toArray(double[][]::new);
+            var shifted = new Steps(steps.startMs() - range.offsetMs(), steps.stepMs(), steps.count(), 0);
+            range.samples(steps, source, withEnds, (labels, chunks, ends) -> {
+                var windows = new Windows(function, shifted, range.rangeMs(), numbers, ends);
+                while (chunks.hasNext()) {
+                    windows.add(chunks.next());
+                    source.allowance().checkRange(windows.held());
                 }
-                values[i] = function.apply(samples, from, to, end - range.rangeMs(), end, parameters);
-            }
-            return values;
+                var series = new Series(labels, windows.finish());
+                receiver.accept(
+                        labels.toString(),
+                        function.keepsName() ? series : new Series(series.unnamed(), series.values()));
+            });
         }
     }
 
     /** A function of each value, with numbers as further parameters. */
-    record Mapped(ValueFunction function, Expression of, List<Expression> parameters) implements Expression {
+    record Mapped(ValueFunction function, Expression of, List<Expression> parameters) implements Streaming {
         /** The result for one value. */
         interface ValueFunction {
             double apply(double value, double[] parameters);
         }
 
         @Override
-        public List<Series> evaluate(Steps steps, Source source) {
+        public void stream(Steps steps, Source source, Receiver receiver) {
             double[][] numbers =
                     parameters.stream().map(one -> number(one, steps, source)).toArray(double[][]::new);
-            return of.evaluate(steps, source).stream()
-                    .map(one -> new Series(one.unnamed(), mapped(one.values(), numbers)))
-                    .toList();
+            of.stream(
+                    steps,
+                    source,
+                    (rank, one) -> receiver.accept(rank, new Series(one.unnamed(), mapped(one.values(), numbers))));
         }
 
         private double[] mapped(double[] values, double[][] numbers) {

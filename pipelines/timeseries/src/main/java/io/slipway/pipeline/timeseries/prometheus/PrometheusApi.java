@@ -2,7 +2,9 @@ package io.slipway.pipeline.timeseries.prometheus;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
+import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -19,18 +21,12 @@ import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The query API of Prometheus, as far as Grafana's data source for Prometheus uses it. Tags are labels; of metrics with
@@ -58,12 +54,15 @@ public final class PrometheusApi implements Endpoint {
 
     private static final long LOOKBACK_MS = 5 * 60 * 1000;
 
+    /** See {@link Allowance}; a value takes 8 to 20 bytes. */
+    private static final int SPARE = 8;
+
     private final MetricReaders readers = new MetricReaders();
     private final Store store;
     private final InstantSource clock;
     private final int maxPoints;
 
-    /** @param maxPoints the maximum number of points that one query can read */
+    /** @param maxPoints the maximum number of points in one answer */
     public PrometheusApi(Store store, InstantSource clock, int maxPoints) {
         this.store = store;
         this.clock = clock;
@@ -93,18 +92,15 @@ public final class PrometheusApi implements Endpoint {
             };
         } catch (IllegalArgumentException | ArithmeticException e) {
             return error(400, "bad_data", e);
-        } catch (TooManyPointsException e) {
+        } catch (Allowance.ExceededException e) {
             return error(422, "execution", e);
         } catch (StoreException e) {
             return error(503, "unavailable", e);
         }
     }
 
-    private static final class TooManyPointsException extends RuntimeException {
-        TooManyPointsException(int maxPoints) {
-            super("the query reads more than " + maxPoints
-                    + " points; query a shorter time range or fewer labels, or increase MAX_POINTS");
-        }
+    private StoreSource source(Request request) {
+        return new StoreSource(store, readers, new Allowance(maxPoints, SPARE, request.checkpoint()));
     }
 
     private static Response success(Object data) {
@@ -117,15 +113,14 @@ public final class PrometheusApi implements Endpoint {
     }
 
     private Response query(Request request, boolean instant) {
-        var known = new Known(store);
-        Expression expression = PromQl.parse(request.parameter("query"), known.metrics, known.labels);
+        StoreSource source = source(request);
+        Expression expression = PromQl.parse(request.parameter("query"), source.metrics(), source.labels());
         if (instant && expression instanceof Selector selector && selector.rangeMs() > 0) {
-            return samples(known, selector, time(request, "time", clock.millis()));
+            return samples(source, selector, time(request, "time", clock.millis()));
         }
         Steps steps =
                 instant ? new Steps(time(request, "time", clock.millis()), 1, 1, lookback(request, 0)) : steps(request);
-        List<Series> result =
-                expression.evaluate(steps, (selector, after, until, ends) -> read(known, selector, after, until, ends));
+        List<Series> result = expression.evaluate(steps, source);
         return json(instant ? expression.isNumber() ? "scalar" : "vector" : "matrix", json -> {
             if (instant && expression.isNumber()) {
                 value(json, steps.startMs(), result.get(0).values()[0]);
@@ -188,92 +183,16 @@ public final class PrometheusApi implements Endpoint {
         }
     }
 
-    /** The names in the store, read at most once for a request. */
-    private record Known(Names metrics, Names labels) {
-        Known(Store store) {
-            this(Names.ofMetrics(store::metricNames), Names.ofLabels(store::tagNames));
-        }
-
-        /** The stored names of the metrics that a selector can match. */
-        List<String> metrics(Selector selector) {
-            return metrics.all().stream()
-                    .filter(name -> selector.matchers().stream()
-                            .allMatch(matcher -> matcher.matchesMetric(name, metrics.shown(name))))
-                    .toList();
-        }
-
-        Map<String, String> series(String metric, Tags tags) {
-            Map<String, String> series = new TreeMap<>();
-            tags.values().forEach((name, value) -> series.put(labels.shown(name), value));
-            series.put(WriteMessage.NAME, metrics.shown(metric));
-            return series;
-        }
-    }
-
-    private Map<Map<String, String>, Samples> read(
-            Known names, Selector selector, long afterMs, long untilMs, boolean withEnds) {
-        Map<Map<String, String>, Samples> found = new TreeMap<>(Comparator.comparing(Object::toString));
-        long startMs = Math.max(QueryJson.FIRST_MS, afterMs + 1);
-        var points = new AtomicLong();
-        Function<String, Map<Tags, Samples>> ofMetric = metric -> {
-            Map<Tags, Samples> series = new HashMap<>();
-            store.read(metric, startMs, untilMs, tags -> matches(selector, tags), (tags, detail, atMs, value) -> {
-                series.computeIfAbsent(tags, key -> new Samples()).add(atMs, value.asDouble());
-                return points.incrementAndGet() <= maxPoints;
-            });
-            if (points.get() > maxPoints) {
-                throw new TooManyPointsException(maxPoints);
-            }
-            if (withEnds && !series.isEmpty()) {
-                addEnds(metric, startMs, untilMs, series);
-            }
-            return series;
-        };
-        readers.forEach(
-                names.metrics(selector),
-                ofMetric,
-                (metric, series) -> series.forEach((tags, samples) -> found.put(names.series(metric, tags), samples)));
-        return found;
-    }
-
-    private void addEnds(String metric, long startMs, long endMs, Map<Tags, Samples> series) {
-        store.readEnds(metric, startMs, endMs, series::containsKey, (tags, detail, atMs, value) -> {
-            Objects.requireNonNull(series.get(tags)).end(atMs);
-            return true;
-        });
-    }
-
-    private static boolean matches(Selector selector, Tags tags) {
-        return selector.matchers().stream().allMatch(matcher -> matcher.matches(tags));
-    }
-
     /** Passes the series that match one of {@code match[]} to {@code consumer}, without reading points. */
-    private void forEachSeries(Request request, Known known, BiConsumer<String, Tags> consumer) {
+    private void forEachSeries(Request request, StoreSource source, BiConsumer<String, Tags> consumer) {
         List<String> matches = request.parameters().getOrDefault("match[]", List.of());
         List<Selector> selectors = (matches.isEmpty() ? List.of("{__name__=~\".+\"}") : matches)
                 .stream()
-                        .map(text -> PromQl.selector(text, known.metrics, known.labels))
+                        .map(text -> PromQl.selector(text, source.metrics(), source.labels()))
                         .toList();
         long start = time(request, "start", QueryJson.FIRST_MS);
         long end = time(request, "end", QueryJson.LAST_MS);
-        for (Selector selector : selectors) {
-            readers.forEach(
-                    known.metrics(selector),
-                    metric -> indexed(metric, selector, start, end),
-                    (metric, series) -> series.forEach(tags -> consumer.accept(metric, tags)));
-        }
-    }
-
-    private Set<Tags> indexed(String metric, Selector selector, long startMs, long endMs) {
-        Set<Tags> found = new LinkedHashSet<>();
-        Predicate<Tags> collect = tags -> {
-            if (matches(selector, tags)) {
-                found.add(tags);
-            }
-            return false;
-        };
-        store.read(metric, startMs, endMs, collect, (series, detail, atMs, value) -> false);
-        return found;
+        selectors.forEach(selector -> source.forEachSeries(selector, start, end, consumer));
     }
 
     private static List<?> limited(Request request, Set<?> all) {
@@ -286,22 +205,22 @@ public final class PrometheusApi implements Endpoint {
     }
 
     private Set<String> labels(Request request) {
-        var known = new Known(store);
+        StoreSource source = source(request);
         Set<String> names = new TreeSet<>();
         forEachSeries(
                 request,
-                known,
-                (metric, tags) -> names.addAll(known.series(metric, tags).keySet()));
+                source,
+                (metric, tags) -> names.addAll(source.labelsOf(metric, tags).keySet()));
         return names;
     }
 
     private Set<String> values(Request request) {
         String path = request.path();
-        var known = new Known(store);
-        String label = known.labels.stored(path.substring(LABEL.length(), path.length() - VALUES.length()));
+        StoreSource source = source(request);
+        String label = source.labels().stored(path.substring(LABEL.length(), path.length() - VALUES.length()));
         Set<String> values = new TreeSet<>();
-        forEachSeries(request, known, (metric, tags) -> {
-            String value = label.equals(WriteMessage.NAME) ? known.metrics.shown(metric) : tags.get(label);
+        forEachSeries(request, source, (metric, tags) -> {
+            String value = label.equals(WriteMessage.NAME) ? source.metrics().shown(metric) : tags.get(label);
             if (value != null) {
                 values.add(value);
             }
@@ -314,8 +233,11 @@ public final class PrometheusApi implements Endpoint {
             throw new IllegalArgumentException("the parameter match[] is missing, expected a selector");
         }
         Set<Map<String, String>> all = new java.util.LinkedHashSet<>();
-        var known = new Known(store);
-        forEachSeries(request, known, (metric, tags) -> all.add(known.series(metric, tags)));
+        StoreSource source = source(request);
+        forEachSeries(request, source, (metric, tags) -> {
+            all.add(source.labelsOf(metric, tags));
+            source.allowance().check(all.size(), all::stream);
+        });
         return all;
     }
 
@@ -338,9 +260,18 @@ public final class PrometheusApi implements Endpoint {
         });
     }
 
-    private Response samples(Known known, Selector selector, long atMs) {
+    private Response samples(StoreSource source, Selector selector, long atMs) {
         long until = atMs - selector.offsetMs();
-        Map<Map<String, String>, Samples> found = read(known, selector, until - selector.rangeMs(), until, false);
+        Map<Map<String, String>, Samples> found = new TreeMap<>(Comparator.comparing(Object::toString));
+        source.read(selector, until - selector.rangeMs(), until, false, (labels, chunks, ends) -> {
+            Samples samples = found.computeIfAbsent(labels, key -> new Samples());
+            while (chunks.hasNext()) {
+                Points points = chunks.next().points();
+                samples.addAll(points);
+                source.allowance().hold(points.size());
+                source.allowance().check(found.size(), found.keySet()::stream);
+            }
+        });
         return json("matrix", json -> {
             json.writeStartArray();
             for (var one : found.entrySet()) {
@@ -394,7 +325,11 @@ public final class PrometheusApi implements Endpoint {
     /** A time in seconds with its value as text. */
     private static void value(JsonGenerator json, long atMs, double value) throws IOException {
         json.writeStartArray();
-        json.writeNumber(BigDecimal.valueOf(atMs, 3).stripTrailingZeros().toPlainString());
+        if (atMs % 1000 == 0) {
+            json.writeNumber(atMs / 1000);
+        } else {
+            json.writeNumber(BigDecimal.valueOf(atMs, 3).stripTrailingZeros().toPlainString());
+        }
         json.writeString(Series.text(value));
         json.writeEndArray();
     }

@@ -1,34 +1,31 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.core.Points;
 import java.util.Arrays;
 
 /** The samples of one series in order of time. Not thread-safe. */
 final class Samples {
-    private long[] times = new long[16];
-    private double[] values = new double[16];
+    private long[] times = {};
+    private double[] values = {};
     private int size;
 
-    void add(long atMs, double value) {
-        if (size == times.length) {
-            times = Arrays.copyOf(times, 2 * size);
-            values = Arrays.copyOf(values, 2 * size);
+    /** Adds later points. */
+    void addAll(Points points) {
+        if (size + points.size() > times.length) {
+            times = Arrays.copyOf(times, size + size / 2 + points.size());
+            values = Arrays.copyOf(values, times.length);
         }
-        int at = size++;
-        // Points of another bucket or with other detail tags can be earlier: usually nothing is moved.
-        while (at > 0 && times[at - 1] > atMs) {
-            times[at] = times[at - 1];
-            values[at] = values[at - 1];
-            at--;
+        for (int i = 0; i < points.size(); i++) {
+            times[size] = points.time(i);
+            values[size++] = points.number(i);
         }
-        times[at] = atMs;
-        values[at] = value;
     }
 
-    /** Adds NaN as the end of the series, unless it has a value at that time or none before. */
-    void end(long atMs) {
-        int at = -Arrays.binarySearch(times, 0, size, atMs) - 1;
-        if (at > 0 && !Double.isNaN(values[at - 1])) {
-            add(atMs, Double.NaN);
+    void dropFirst(int count) {
+        if (count > 0) {
+            size -= count;
+            System.arraycopy(times, count, times, 0, size);
+            System.arraycopy(values, count, values, 0, size);
         }
     }
 

@@ -13,4 +13,11 @@ record Steps(long startMs, long stepMs, int count, long lookbackMs) {
     long endMs() {
         return at(count - 1);
     }
+
+    /** The first step at or after a time; after the last step, the highest of all times. */
+    long notBefore(long atMs) {
+        return atMs <= startMs
+                ? startMs
+                : atMs > endMs() ? Long.MAX_VALUE : atMs + Math.floorMod(startMs - atMs, stepMs);
+    }
 }

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.core.Summary;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,6 +59,30 @@ enum WindowFunction {
         return this == LAST_OVER_TIME;
     }
 
+    /** Whether {@link #apply(Summary)} is the method to call. */
+    boolean needsOnlySummary() {
+        return switch (this) {
+            case AVG_OVER_TIME, SUM_OVER_TIME, MIN_OVER_TIME, MAX_OVER_TIME -> true;
+            case COUNT_OVER_TIME, PRESENT_OVER_TIME, LAST_OVER_TIME, TIMESTAMP -> true;
+            default -> false;
+        };
+    }
+
+    /** The result for all samples of a range. */
+    double apply(Summary samples) {
+        return switch (this) {
+            case AVG_OVER_TIME -> samples.sum() / samples.count();
+            case SUM_OVER_TIME -> samples.sum();
+            case MIN_OVER_TIME -> samples.min();
+            case MAX_OVER_TIME -> samples.max();
+            case COUNT_OVER_TIME -> (double) samples.count();
+            case PRESENT_OVER_TIME -> 1;
+            case LAST_OVER_TIME -> samples.last();
+            case TIMESTAMP -> samples.lastMs() / 1000.0;
+            default -> throw new IllegalStateException(this + " needs each sample");
+        };
+    }
+
     /**
      * The result for the samples from {@code from} to {@code to} (exclusive), or NaN.
      *
@@ -66,19 +91,15 @@ enum WindowFunction {
      */
     double apply(Samples samples, int from, int to, long startMs, long endMs, double... parameters) {
         int count = to - from;
-        if (count == 0 || Double.isNaN(samples.value(to - 1))) {
+        if (count == 0) {
             return Double.NaN;
         }
         return switch (this) {
-            case COUNT_OVER_TIME -> count;
-            case PRESENT_OVER_TIME -> 1;
-            case LAST_OVER_TIME -> samples.value(to - 1);
-            case TIMESTAMP -> samples.time(to - 1) / 1000.0;
             case CHANGES, RESETS -> steps(samples, from, to);
             case STDVAR_OVER_TIME -> Statistics.variance(samples.values(from, to));
             case STDDEV_OVER_TIME -> Math.sqrt(Statistics.variance(samples.values(from, to)));
             case QUANTILE_OVER_TIME -> Statistics.quantile(parameters[0], samples.values(from, to));
-            case AVG_OVER_TIME, SUM_OVER_TIME, MIN_OVER_TIME, MAX_OVER_TIME -> combined(samples, from, to);
+
             default -> count < 2 ? Double.NaN : development(samples, from, to, startMs, endMs, parameters);
         };
     }
@@ -96,19 +117,6 @@ enum WindowFunction {
                 Statistics.smoothed(samples, from, to, parameters[0], parameters[1]);
             default -> change(samples, from, to, startMs, endMs);
         };
-    }
-
-    private double combined(Samples samples, int from, int to) {
-        double result = samples.value(from);
-        for (int i = from + 1; i < to; i++) {
-            double value = samples.value(i);
-            result = switch (this) {
-                case MIN_OVER_TIME -> Math.min(result, value);
-                case MAX_OVER_TIME -> Math.max(result, value);
-                default -> result + value;
-            };
-        }
-        return this == AVG_OVER_TIME ? result / (to - from) : result;
     }
 
     /** How often the value changed, or a counter was reset. */

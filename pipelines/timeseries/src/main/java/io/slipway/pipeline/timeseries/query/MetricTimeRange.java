@@ -1,10 +1,14 @@
 package io.slipway.pipeline.timeseries.query;
 
-import io.slipway.pipeline.timeseries.aggregation.QueryJson;
+import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Selection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,18 +25,20 @@ record MetricTimeRange(long startMs, long endMs) {
      * Returns the time range of {@code metric}, or null if it has no points. Reads at most {@code maxPoints} points at
      * once.
      */
-    static @Nullable MetricTimeRange of(Store store, String metric, int maxPoints) {
-        List<Bucket> buckets = new ArrayList<>(store.buckets(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS));
-        while (!buckets.isEmpty() && !store.hasPoints(metric, buckets.get(0))) {
+    static @Nullable MetricTimeRange of(History history, String metric, int maxPoints) {
+        List<Bucket> buckets = new ArrayList<>(history.buckets(metric, Selection.ALL));
+        Predicate<Bucket> isEmpty =
+                bucket -> !history.scan(metric, Selection.ALL.in(bucket)).hasNext();
+        while (!buckets.isEmpty() && isEmpty.test(buckets.get(0))) {
             buckets.remove(0);
         }
-        while (buckets.size() > 1 && !store.hasPoints(metric, buckets.get(buckets.size() - 1))) {
+        while (buckets.size() > 1 && isEmpty.test(buckets.get(buckets.size() - 1))) {
             buckets.remove(buckets.size() - 1);
         }
         if (buckets.isEmpty()) {
             return null;
         }
-        var search = new Search(store, metric, maxPoints);
+        var search = new Search(history, metric, maxPoints);
         Bucket first = buckets.get(0);
         Bucket last = buckets.get(buckets.size() - 1);
         Sample inFirst = search.read(first.startMs(), first.startMs() + Bucket.LENGTH_MS - 1);
@@ -44,16 +50,18 @@ record MetricTimeRange(long startMs, long endMs) {
     /** Points of a time range, all of them if {@code complete}. */
     private record Sample(int points, boolean complete, long firstMs, long lastMs) {}
 
-    private record Search(Store store, String metric, int maxPoints) {
+    private record Search(History history, String metric, int maxPoints) {
         Sample read(long startMs, long endMs) {
-            int[] points = {0};
-            long[] ends = {Long.MAX_VALUE, Long.MIN_VALUE};
-            store.read(metric, startMs, endMs, tags -> true, (series, detail, atMs, value) -> {
-                ends[0] = Math.min(ends[0], atMs);
-                ends[1] = Math.max(ends[1], atMs);
-                return ++points[0] <= maxPoints;
-            });
-            return new Sample(points[0], points[0] <= maxPoints, ends[0], ends[1]);
+            int points = 0;
+            var times = new LongSummaryStatistics();
+            Cursor chunks = history.scan(metric, new Selection(startMs, endMs, Selection.ANY_SERIES));
+            while (points <= maxPoints && chunks.hasNext()) {
+                Chunk chunk = chunks.next();
+                times.accept(chunk.firstMs());
+                times.accept(chunk.lastMs());
+                points += chunk instanceof Chunk.Unpacked read ? read.points().size() : 1;
+            }
+            return new Sample(points, !chunks.hasNext(), times.getMin(), times.getMax());
         }
 
         /** The start, from a sample of the bucket that starts at {@code from}. */

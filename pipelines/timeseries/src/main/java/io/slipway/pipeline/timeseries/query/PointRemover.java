@@ -1,31 +1,34 @@
 package io.slipway.pipeline.timeseries.query;
 
 import io.slipway.pipeline.timeseries.aggregation.MetricQuery;
+import io.slipway.pipeline.timeseries.aggregation.RollUps;
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Points;
+import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes points. Neighbours are deleted as one range, because Cassandra refuses to read a partition with very many
  * single deletions. Throws {@link StoreException}s; a deletion that failed can be repeated. Not thread-safe.
  */
 public final class PointRemover {
-    private static final int MAX_IN_FLIGHT = 32;
+    private static final int BATCH = 5_000;
 
     private record Place(String metric, Bucket bucket) {}
 
@@ -33,9 +36,6 @@ public final class PointRemover {
 
     private final Store store;
     private final Set<String> metrics = new HashSet<>();
-    private final List<CompletableFuture<Void>> inFlight = new ArrayList<>();
-    private @Nullable StoredPoint first;
-    private @Nullable StoredPoint last;
     private long found;
 
     public PointRemover(Store store) {
@@ -44,13 +44,41 @@ public final class PointRemover {
 
     /** Deletes the points that {@code query} matches. */
     void remove(MetricQuery query) {
-        store.delete(query.metric(), query.startMs(), query.endMs(), query::matches);
+        boolean allSeries = query.tags().isEmpty();
         remove(
                 query.metric(),
-                query.startMs(),
-                query.endMs(),
-                series -> query.mayMatch(series) && !query.matches(series),
-                key -> query.matches(key.tags()));
+                new Selection(query.startMs(), query.endMs(), allSeries ? Selection.ANY_SERIES : query::matches));
+        if (!allSeries) {
+            remove(
+                    query.metric(),
+                    new Selection(
+                            query.startMs(), query.endMs(), series -> query.mayMatch(series) && !query.matches(series)),
+                    key -> query.matches(key.tags()));
+        }
+    }
+
+    /** Deletes all points of a selection. Roll-ups that begin in it keep only their own names. */
+    void remove(String metric, Selection selection) {
+        metrics.add(metric);
+        store.delete(metric, selection.startMs(), selection.endMs(), selection.filter());
+        var writer = new PointWriter(store);
+        List<Point> ends = new ArrayList<>();
+        for (RollUps rollUps : RollUps.of(metric, store.metricNames())) {
+            String counts = rollUps.name(RollUps.Part.COUNT);
+            store.read(
+                    counts,
+                    selection.startMs(),
+                    selection.endMs(),
+                    selection.filter(),
+                    (series, detail, atMs, value) -> {
+                        if (ends.size() == BATCH) {
+                            writer.writeEnds(ends);
+                            ends.clear();
+                        }
+                        return ends.add(new Point(counts, series, atMs, Value.of(0)));
+                    });
+        }
+        writer.writeEnds(ends);
     }
 
     /** Deletes the points with the metric, tags and time of one of {@code points}. */
@@ -70,22 +98,45 @@ public final class PointRemover {
             series.add(Series.of(point, layouts).tags());
             times.accept(point.atMs());
         }
-        remove(metric, times.getMin(), times.getMax(), series::contains, keys::contains);
+        remove(metric, new Selection(times.getMin(), times.getMax(), series::contains), keys::contains);
     }
 
-    private void remove(String metric, long startMs, long endMs, Predicate<Tags> filter, Predicate<Key> unwanted) {
+    private void remove(String metric, Selection selection, Predicate<Key> unwanted) {
         metrics.add(metric);
-        first = null;
-        store.read(metric, startMs, endMs, filter, (series, detail, atMs, value) -> {
-            if (unwanted.test(new Key(series.merge(Tags.parse(detail)), atMs))) {
-                extendRange(StoredPoint.read(metric, series, detail, atMs, value));
-            } else {
-                endRange();
+        Track track = Track.pointsOf(metric);
+        List<Deletion> ranges = new ArrayList<>();
+        for (Bucket bucket : store.buckets(metric, selection.startMs(), selection.endMs())) {
+            store.storage().scan(track, selection.in(bucket)).forEach((series, chunk) -> {
+                addRanges(series, chunk, unwanted, ranges);
+                if (ranges.size() >= BATCH) {
+                    store.storage().delete(track, ranges);
+                    ranges.clear();
+                }
+            });
+        }
+        store.storage().delete(track, ranges);
+    }
+
+    private void addRanges(Tags series, Chunk chunk, Predicate<Key> unwanted, List<Deletion> ranges) {
+        Points points = chunk.points();
+        for (int from = 0; from < points.size(); ) {
+            int to = from;
+            while (to < points.size()
+                    && unwanted.test(new Key(series.merge(Tags.parse(points.detail(to))), points.time(to)))) {
+                to++;
             }
-            return true;
-        });
-        endRange();
-        await();
+            if (to > from) {
+                ranges.add(new Deletion(
+                        chunk.series(),
+                        points.time(from),
+                        points.detail(from),
+                        points.time(to - 1),
+                        points.detail(to - 1),
+                        Deletion.ANY_VERSION));
+            }
+            found += to - from;
+            from = to + 1;
+        }
     }
 
     /** How many of the points given to {@link #remove(List)} were in the store. */
@@ -96,35 +147,5 @@ public final class PointRemover {
     /** Takes the metrics that have no points left from the list of metrics. */
     public void finish() {
         metrics.forEach(store::unlist);
-    }
-
-    private void extendRange(StoredPoint point) {
-        if (first != null
-                && !(first.series().equals(point.series()) && first.bucket().equals(point.bucket()))) {
-            endRange();
-        }
-        first = first == null ? point : first;
-        last = point;
-        found++;
-    }
-
-    private void endRange() {
-        if (first != null && last != null) {
-            inFlight.add(store.delete(first, last).toCompletableFuture());
-        }
-        first = null;
-        if (inFlight.size() >= MAX_IN_FLIGHT) {
-            await();
-        }
-    }
-
-    private void await() {
-        try {
-            inFlight.forEach(CompletableFuture::join);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof StoreException failure ? failure : e;
-        } finally {
-            inFlight.clear();
-        }
     }
 }

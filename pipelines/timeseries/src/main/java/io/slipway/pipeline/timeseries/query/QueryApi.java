@@ -5,13 +5,16 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
 import io.slipway.pipeline.timeseries.aggregation.Evaluation;
 import io.slipway.pipeline.timeseries.aggregation.HeatFrame;
 import io.slipway.pipeline.timeseries.aggregation.HeatGrid;
+import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.MetricQuery;
 import io.slipway.pipeline.timeseries.aggregation.MetricResult;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
@@ -36,6 +39,9 @@ public final class QueryApi implements Endpoint {
     private static final String METRIC = "/api/v1/metric/";
     private static final int EXTENT_POINTS = 30_000;
 
+    /** See {@link Allowance}; a value takes about 50 bytes. */
+    private static final int SPARE = 3;
+
     private final Store store;
     private final InstantSource clock;
     private final ProgramStatus status;
@@ -46,7 +52,7 @@ public final class QueryApi implements Endpoint {
     private final LongAdder pointsRead = new LongAdder();
     private final LongAdder pointsWritten = new LongAdder();
 
-    /** @param maxPoints the maximum number of points that one query can read */
+    /** @param maxPoints the maximum number of points in the answer to one request */
     public QueryApi(Store store, InstantSource clock, ProgramStatus status, int maxPoints) {
         this.store = store;
         this.clock = clock;
@@ -57,18 +63,12 @@ public final class QueryApi implements Endpoint {
     /** An invalid request, with the body of its response. */
     private static final class RequestException extends RuntimeException {
         private final int status;
-        private final Map<String, Object> body;
+        private final List<String> errors;
 
         RequestException(int status, List<String> errors) {
-            this(status, errors, Map.of());
-        }
-
-        RequestException(int status, List<String> errors, Map<String, Object> fields) {
             super(String.join("; ", errors));
             this.status = status;
-            Map<String, Object> all = new LinkedHashMap<>(fields);
-            all.put("errors", errors);
-            body = all;
+            this.errors = errors;
         }
     }
 
@@ -90,7 +90,14 @@ public final class QueryApi implements Endpoint {
             return response;
         } catch (RequestException e) {
             rejected.increment();
-            return Response.json(e.status, e.body);
+            return Response.errors(e.status, e.errors);
+        } catch (Allowance.ExceededException e) {
+            rejected.increment();
+            // The page reads maxPoints and then queries shorter times.
+            List<String> errors = List.of(String.valueOf(e.getMessage()));
+            return e.bySeries()
+                    ? Response.errors(400, errors)
+                    : Response.json(400, Map.of("maxPoints", maxPoints, "errors", errors));
         } catch (ArithmeticException | DateTimeException e) {
             rejected.increment();
             return Response.error(400, "a time of the query is out of range: " + e.getMessage());
@@ -167,7 +174,7 @@ public final class QueryApi implements Endpoint {
         if (metric.isEmpty()) {
             throw new RequestException(400, List.of("the metric is missing, expected " + METRIC + "NAME"));
         }
-        store.delete(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS, series -> true);
+        new PointRemover(store).remove(metric, Selection.ALL);
         store.unlist(metric);
         return Response.empty(204);
     }
@@ -198,7 +205,7 @@ public final class QueryApi implements Endpoint {
         if (metric.isEmpty()) {
             throw new RequestException(400, List.of("the parameter metric is missing, expected /extent?metric=NAME"));
         }
-        MetricTimeRange extent = MetricTimeRange.of(store, metric, Math.min(maxPoints, EXTENT_POINTS));
+        MetricTimeRange extent = MetricTimeRange.of(history(), metric, Math.min(maxPoints, EXTENT_POINTS));
         return Response.json(200, extent == null ? Map.of() : Map.of("start", extent.startMs(), "end", extent.endMs()));
     }
 
@@ -211,13 +218,10 @@ public final class QueryApi implements Endpoint {
         }
         MetricQuery query = queries.get(0);
         var grid = new HeatGrid(query, frame(json));
-        store.read(query.metric(), query.startMs(), query.endMs(), query::mayMatch, (series, detail, atMs, value) -> {
-            grid.add(series, detail, atMs);
-            return grid.points() <= maxPoints;
+        history().forEach(query.metric(), query.selection(), (series, chunk) -> {
+            request.checkpoint().run();
+            grid.add(series, chunk);
         });
-        if (grid.points() > maxPoints) {
-            throw tooMany(query);
-        }
         pointsRead.add(grid.points());
         return Response.json(200, grid.fields());
     }
@@ -232,8 +236,15 @@ public final class QueryApi implements Endpoint {
 
     private Response query(Request request, boolean onlyTags) {
         var answers = new ArrayList<MetricResult>();
-        for (MetricQuery query : queries(json(request))) {
-            answers.add(evaluate(onlyTags ? query.forTags() : query));
+        List<MetricQuery> queries = queries(json(request));
+        History history = history();
+        var allowance = new Allowance(maxPoints, SPARE, request.checkpoint());
+        for (MetricQuery query : queries) {
+            allowance.nextMetric();
+            var evaluation = new Evaluation(onlyTags ? query.forTags() : query, allowance);
+            history.forEach(query.metric(), query.selection(), evaluation::add);
+            pointsRead.add(evaluation.points());
+            answers.add(evaluation.result());
         }
         return new Response(200, JSON_TYPE, out -> {
             try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
@@ -242,26 +253,8 @@ public final class QueryApi implements Endpoint {
         });
     }
 
-    private MetricResult evaluate(MetricQuery query) {
-        var evaluation = new Evaluation(query);
-        store.read(query.metric(), query.startMs(), query.endMs(), query::mayMatch, (series, detail, atMs, value) -> {
-            evaluation.add(series, detail, atMs, value);
-            return evaluation.points() <= maxPoints;
-        });
-        if (evaluation.points() > maxPoints) {
-            throw tooMany(query);
-        }
-        pointsRead.add(evaluation.points());
-        return evaluation.result();
-    }
-
-    /** The page reads {@code maxPoints} and then queries smaller parts. */
-    private RequestException tooMany(MetricQuery query) {
-        return new RequestException(
-                400,
-                List.of("the query of metric " + query.metric() + " matches more than " + maxPoints
-                        + " points; query a shorter time range or fewer tags, or increase MAX_POINTS"),
-                Map.of("maxPoints", maxPoints));
+    private History history() {
+        return new History(store.storage(), store.metricNames(), History.Stamp.START);
     }
 
     private static JsonNode json(Request request) {

@@ -67,6 +67,8 @@ public final class Migrator {
     }
 
     private Outcome flyway() {
+        // Otherwise the driver waits a second after each change of a table. The JDBC address has no option for it.
+        System.setProperty("datastax-java-driver.advanced.metadata.schema.debouncer.window", "20 milliseconds");
         Flyway flyway = Flyway.configure(Migrator.class.getClassLoader())
                 .dataSource(url(), address.user(), address.password())
                 .locations(MIGRATIONS)

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -233,16 +236,18 @@ class KairosAnswersTest {
         assertThat(request.problems()).isEmpty();
         var answers = new ArrayList<MetricResult>();
         for (MetricQuery query : request.queries()) {
-            var evaluation = new Evaluation(query);
+            var evaluation = new Evaluation(query, new Allowance(1000, 1, () -> {}));
+            var store = new MemoryStore();
             var a = Tags.of(Map.of("host", "a", "dc", "x"));
             // Here the tag host is a detail tag, to check that this makes no difference.
             var b = Tags.of(Map.of("dc", "x"));
-            evaluation.add(a, "", T, Value.of(1));
-            evaluation.add(a, "", T + 60_000, Value.of(2));
-            evaluation.add(a, "", T + HOUR, Value.of(3));
-            evaluation.add(a, "", T + 25 * HOUR, Value.of(4));
-            evaluation.add(b, "host=b", T, Value.of(10));
-            evaluation.add(b, "host=b", T + HOUR, Value.of(30.5));
+            store.write(List.of(StoredPoint.read("m", a, "", T, Value.of(1))));
+            store.write(List.of(StoredPoint.read("m", a, "", T + 60_000, Value.of(2))));
+            store.write(List.of(StoredPoint.read("m", a, "", T + HOUR, Value.of(3))));
+            store.write(List.of(StoredPoint.read("m", a, "", T + 25 * HOUR, Value.of(4))));
+            store.write(List.of(StoredPoint.read("m", b, "host=b", T, Value.of(10))));
+            store.write(List.of(StoredPoint.read("m", b, "host=b", T + HOUR, Value.of(30.5))));
+            store.storage().scan(Track.pointsOf("m"), query.selection()).forEach(evaluation::add);
             answers.add(evaluation.result());
         }
         var out = new StringWriter();

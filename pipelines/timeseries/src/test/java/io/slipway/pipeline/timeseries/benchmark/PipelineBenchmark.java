@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
+import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
@@ -67,6 +68,9 @@ public final class PipelineBenchmark {
         // Each round writes the same rows again, to both.
         StoreAddress alone = keyspace(cassandra, "alone");
         StoreAddress together = keyspace(cassandra, "together");
+        try (PointStore store = PointStore.open(together)) {
+            store.conversion().copy((done, total) -> {});
+        }
         var compilation = new Compilation();
         Round.Pipeline unused =
                 new Round(folder, kafka, alone, together, true, "warm-up", input).pipeline(0, compilation::continues);

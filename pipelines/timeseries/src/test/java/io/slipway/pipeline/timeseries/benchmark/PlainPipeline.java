@@ -111,7 +111,7 @@ final class PlainPipeline {
                         Instant.ofEpochMilli(point.bucket().startMs()),
                         Instant.ofEpochMilli(point.atMs()),
                         point.detail(),
-                        point.value()));
+                        point.value().asDecimal()));
                 if (batch.size() == Round.BATCH) {
                     write(open.remove(partition));
                 }

@@ -110,8 +110,10 @@ record Round(
     /** Otherwise Cassandra would merge the rows of earlier rounds meanwhile, more in one keyspace than the other. */
     private static void empty(StoreAddress store) {
         try (CqlSession session = connect(store)) {
-            session.execute(SimpleStatement.newInstance("TRUNCATE " + store.keyspace() + ".points")
-                    .setTimeout(PATIENCE));
+            for (String table : List.of("points", "chunk_manifests", "chunk_log", "chunk_blocks")) {
+                session.execute(SimpleStatement.newInstance("TRUNCATE " + store.keyspace() + "." + table)
+                        .setTimeout(PATIENCE));
+            }
         }
         Quiet.await();
     }

@@ -48,9 +48,7 @@ class StoredPointReaderTest {
             StoredPoint placed = reader.read(PointJson.encode(point));
             if (placed != null) {
                 taken++;
-                assertThat(exact(placed))
-                        .as("seed %d, %s", seed, point)
-                        .isEqualTo(exact(StoredPoint.of(point, Layouts.DEFAULTS)));
+                assertThat(placed).as("seed %d, %s", seed, point).isEqualTo(StoredPoint.of(point, Layouts.DEFAULTS));
             } else {
                 assertThat(odd || !isPlain(point))
                         .as("seed %d, %s", seed, point)
@@ -78,8 +76,8 @@ class StoredPointReaderTest {
                         .as("seed %d, %s", seed, new String(message, StandardCharsets.UTF_8))
                         .isInstanceOfSatisfying(
                                 Parsed.Valid.class,
-                                usable -> assertThat(exact(placed))
-                                        .isEqualTo(exact(StoredPoint.of(usable.point(), Layouts.DEFAULTS))));
+                                usable ->
+                                        assertThat(placed).isEqualTo(StoredPoint.of(usable.point(), Layouts.DEFAULTS)));
             }
         }
         assertThat(taken).isGreaterThan(1000);
@@ -142,20 +140,8 @@ class StoredPointReaderTest {
         StoredPoint placed = reader.read(message.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
 
         assertThat(placed).isNotNull();
-        assertThat(placed.value()).isEqualTo(value);
+        assertThat(placed.value().asDecimal()).isEqualTo(value);
         assertThat(placed.atMs()).isEqualTo(-5);
-    }
-
-    /** Removes trailing zeros, which do not change a number. */
-    private static StoredPoint exact(StoredPoint placed) {
-        return new StoredPoint(
-                placed.metric(),
-                placed.series(),
-                placed.bucket(),
-                placed.atMs(),
-                placed.detail(),
-                placed.detailNames(),
-                placed.value().stripTrailingZeros());
     }
 
     private static boolean isPlain(Point point) {

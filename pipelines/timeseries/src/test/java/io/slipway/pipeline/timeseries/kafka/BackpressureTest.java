@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
-import java.math.BigDecimal;
+import io.slipway.pipeline.timeseries.core.Value;
 import org.junit.jupiter.api.Test;
 
 class BackpressureTest {
@@ -75,7 +75,7 @@ class BackpressureTest {
     }
 
     private void add(Batcher to) {
-        StoredPoint placed = new StoredPoint("m", "s" + rows++, new Bucket(0), 5, "", 0, BigDecimal.ONE);
+        StoredPoint placed = new StoredPoint("m", "s" + rows++, new Bucket(0), 5, "", 0, Value.of(1));
         var message = new Received("t", 0, 0, 0, new byte[0]);
         to.add(new Batcher.Pending(placed, message, new OffsetTracker().add(1, 1)), 0);
     }

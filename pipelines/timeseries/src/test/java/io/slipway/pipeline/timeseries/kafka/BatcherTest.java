@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
-import java.math.BigDecimal;
+import io.slipway.pipeline.timeseries.core.Value;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -126,7 +127,7 @@ class BatcherTest {
         for (int i = 0; i < 20_000; i++) {
             now += random.nextInt(2);
             StoredPoint placed = new StoredPoint(
-                    "m", "s" + random.nextInt(30), new Bucket(random.nextInt(3)), i, "", 0, BigDecimal.ONE);
+                    "m", "s" + random.nextInt(30), new Bucket(random.nextInt(3)), i, "", 0, Value.of(1));
             batcher.add(new Batcher.Pending(placed, message(), chunk), now);
             for (Batcher.Batch batch = batcher.next(now, 50); batch != null; batch = batcher.next(now, 50)) {
                 take(batch, seen);
@@ -150,13 +151,28 @@ class BatcherTest {
         }
     }
 
+    @Test
+    void writesOneBatchOfAMetricAtATime() {
+        var batcher = new Batcher(1, Long.MAX_VALUE);
+        batcher.setByMetric(true);
+        addAt(batcher, "a", 1);
+        addAt(batcher, "b", Bucket.LENGTH_MS);
+        Batcher.Batch first = Objects.requireNonNull(batcher.next(0, 0));
+        addAt(batcher, "a", 1);
+
+        assertThat(first.rows()).hasSize(2);
+        assertThat(batcher.next(60_000, 0)).as("the correction waits").isNull();
+        batcher.finished(first);
+        assertThat(batcher.next(60_000, 0)).isNotNull();
+    }
+
     private void addAt(Batcher batcher, String series, long at) {
-        StoredPoint placed = new StoredPoint("m", series, Bucket.of(at), at, "", 0, BigDecimal.ONE);
+        StoredPoint placed = new StoredPoint("m", series, Bucket.of(at), at, "", 0, Value.of(1));
         batcher.add(new Batcher.Pending(placed, message(), chunk), 0);
     }
 
     private void add(Batcher batcher, String series, long now, int detail) {
-        StoredPoint placed = new StoredPoint("m", series, new Bucket(0), 5, "x".repeat(detail), 0, BigDecimal.ONE);
+        StoredPoint placed = new StoredPoint("m", series, new Bucket(0), 5, "x".repeat(detail), 0, Value.of(1));
         batcher.add(new Batcher.Pending(placed, message(), chunk), now);
     }
 

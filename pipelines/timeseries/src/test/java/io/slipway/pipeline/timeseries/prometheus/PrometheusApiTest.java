@@ -262,7 +262,7 @@ class PrometheusApiTest {
         for (int i = 0; i < 101; i++) {
             add("many", START + i, 1, Map.of("a", "b"));
         }
-        assertThat(answer(422, "query", "query=sum_over_time(many[1h])", "time=" + (START + 200))
+        assertThat(answer(422, "query", "query=stddev_over_time(many[1h])", "time=" + (START + 200))
                         .path("error")
                         .asText())
                 .contains("more than 100 points");

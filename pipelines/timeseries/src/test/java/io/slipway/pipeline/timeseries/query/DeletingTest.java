@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Request;
@@ -41,7 +42,9 @@ class DeletingTest {
                                 + ",'metrics':[{'name':'m','tags':{'id':['1']}}]}"))
                 .isEqualTo(204);
 
-        assertThat(MetricTimeRange.of(store, "m", 1000)).isEqualTo(new MetricTimeRange(5, 5));
+        assertThat(MetricTimeRange.of(
+                        new History(store.storage(), store.metricNames(), History.Stamp.START), "m", 1000))
+                .isEqualTo(new MetricTimeRange(5, 5));
     }
 
     @Test

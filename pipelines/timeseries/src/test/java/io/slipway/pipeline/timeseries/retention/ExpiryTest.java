@@ -77,7 +77,7 @@ class ExpiryTest {
         add("power", NOW, 5, "a");
         var expiry = new Expiry(store, rules("power=30d/1h"));
 
-        assertThat(expiry.run(NOW.toEpochMilli())).isEqualTo(12);
+        assertThat(expiry.run(NOW.toEpochMilli())).isEqualTo(18);
 
         assertThat(points("power")).containsExactly("a 2026-03-31T10:30:00Z 5");
         assertThat(points("power:avg_1h"))

@@ -1,0 +1,125 @@
+package io.slipway.pipeline.timeseries;
+
+import io.slipway.pipeline.timeseries.cassandra.InstallationTable;
+import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.chunks.Conversion;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
+import io.slipway.pipeline.timeseries.chunks.Upkeep;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.installations.Placement;
+import io.slipway.pipeline.timeseries.serving.Response;
+import io.slipway.pipeline.timeseries.settings.Settings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The schema program's work on chunks: it gives a new keyspace its format, and compacts. Thread-safe. */
+final class StorageKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageKeeper.class);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
+    /** A restart of Cassandra is no problem of the pipeline. */
+    private static final int FAILURES_TO_WARN = 5;
+
+    private static final List<String> CHOICES = List.of("chunks", "rows", "convert");
+
+    private final String wanted;
+    private final Duration compactAfter;
+    private final Duration keepReplaced;
+    private volatile boolean created;
+    private volatile @Nullable PointStore store;
+    private volatile List<String> warnings = List.of();
+
+    StorageKeeper(Settings settings, Placement placement) {
+        // The programs of an earlier definition can be rolled back to a release that only knows rows.
+        String byDefault = placement.name().isEmpty() || placement.ownGroup() ? "chunks" : "rows";
+        wanted = settings.text("STORAGE", byDefault);
+        if (!CHOICES.contains(wanted)) {
+            settings.problem("STORAGE", wanted, "one of " + String.join(", ", CHOICES));
+        }
+        compactAfter = Duration.ofSeconds(settings.number("COMPACT_AFTER_SECONDS", 600, 1, 86_400));
+        keepReplaced = Duration.ofSeconds(settings.number("KEEP_REPLACED_SECONDS", 3600, 0, 7 * 86_400));
+    }
+
+    /** To be called before each attempt to migrate. */
+    void beforeMigration(InstallationTable table) {
+        if (!table.isMigrated()) {
+            created = true;
+        }
+    }
+
+    /** Converts a keyspace that this process has created. Others may be writing to it already. Can be repeated. */
+    PointStore prepare(PointStore points) {
+        if (wanted.equals("convert") || (wanted.equals("chunks") && created)) {
+            Conversion conversion = points.conversion();
+            conversion.copy((done, total) -> {});
+            conversion.verify((done, total) -> {});
+            conversion.dropRows();
+        }
+        store = points;
+        return points;
+    }
+
+    /** @throws IllegalStateException until it is prepared */
+    PointStore store() {
+        PointStore points = store;
+        if (points == null) {
+            throw new IllegalStateException("the app schema is still starting; try again when it is healthy");
+        }
+        return points;
+    }
+
+    boolean isPrepared() {
+        return store != null;
+    }
+
+    /** Runs until the program stops. */
+    void run(Program program) {
+        Upkeep upkeep = store().upkeep(compactAfter, keepReplaced);
+        int failures = 0;
+        while (!program.isStopping()) {
+            try {
+                upkeep.run();
+                warnings = halfConverted();
+                failures = 0;
+            } catch (RuntimeException e) {
+                LOG.warn("cannot compact, it will be repeated: {}", e.toString());
+                if (++failures >= FAILURES_TO_WARN) {
+                    warnings = List.of("points cannot be compacted, so queries get slower: " + e.getMessage());
+                }
+            }
+            program.pause(Collections.min(List.of(MAX_PAUSE, compactAfter.dividedBy(2))));
+        }
+    }
+
+    private List<String> halfConverted() {
+        return store().storage().format() != StorageFormat.ROWS
+                        && store().conversion().rows().exists()
+                ? List.of("the keyspace has both rows and chunks until the plan convert of this app has run to its end")
+                : List.of();
+    }
+
+    /** For the list of problems. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** {@code GET /storage}. */
+    Response report() {
+        try {
+            return Response.json(
+                    200,
+                    Map.of(
+                            "format",
+                            store().storage().format().label(),
+                            "uncompacted",
+                            store().upkeep(compactAfter, keepReplaced).unsettled()));
+        } catch (StoreException | IllegalStateException e) {
+            return Response.error(503, String.valueOf(e.getMessage()));
+        }
+    }
+}

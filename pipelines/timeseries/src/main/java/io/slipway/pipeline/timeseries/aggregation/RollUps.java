@@ -1,0 +1,81 @@
+package io.slipway.pipeline.timeseries.aggregation;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Storage;
+import io.slipway.pipeline.timeseries.core.Summary;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Value;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * The roll-ups of a metric for one length of intervals: metrics such as {@code power:avg_1h}, with one point at the
+ * start of each interval. The count is written last, so an interval that has one is complete. The end of a series at the
+ * time of a count says that the user has deleted this interval from the metric.
+ */
+public record RollUps(String metric, long intervalMs) {
+    private static final Pattern LABEL = Pattern.compile("([1-9]\\d{0,3})([mhd])");
+    private static final Map<String, Long> UNITS_MS = Map.of("m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
+
+    /** The metrics of roll-ups. Releases before 0.3.0 wrote no sum and no last value. */
+    public enum Part {
+        AVG,
+        MIN,
+        MAX,
+        SUM,
+        LAST,
+        COUNT;
+
+        /** Its value for an interval. */
+        public Value of(Summary points) {
+            return Value.finite(
+                    switch (this) {
+                        case AVG -> points.sum() / points.count();
+                        case MIN -> points.min();
+                        case MAX -> points.max();
+                        case SUM -> points.sum();
+                        case LAST -> points.last();
+                        case COUNT -> (double) points.count();
+                    });
+        }
+    }
+
+    /** Those of {@code metric} among the names of all metrics. */
+    public static List<RollUps> of(String metric, Collection<String> names) {
+        String prefix = metric + ":count_";
+        return names.stream()
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> LABEL.matcher(name.substring(prefix.length())))
+                .filter(label -> label.matches())
+                .map(label -> new RollUps(
+                        metric, Long.parseLong(label.group(1)) * Objects.requireNonNull(UNITS_MS.get(label.group(2)))))
+                .filter(found -> Bucket.LENGTH_MS % found.intervalMs == 0)
+                .distinct()
+                .toList();
+    }
+
+    /** The name of one of the metrics. */
+    public String name(Part part) {
+        long minutes = intervalMs / 60_000;
+        String label =
+                minutes % 1440 == 0 ? minutes / 1440 + "d" : minutes % 60 == 0 ? minutes / 60 + "h" : minutes + "m";
+        return metric + ":" + part.name().toLowerCase(Locale.ROOT) + "_" + label;
+    }
+
+    /** The start of the interval with a time. */
+    public long startOf(long atMs) {
+        return Math.floorDiv(atMs, intervalMs) * intervalMs;
+    }
+
+    /** The counts of the complete intervals that begin in a selection and belong to the metric. */
+    public Cursor counts(Storage storage, Selection selection) {
+        Cursor deleted = storage.scan(Track.endsOf(name(Part.COUNT)), selection);
+        return storage.scan(Track.pointsOf(name(Part.COUNT)), selection).map(chunk -> deleted.filter(chunk, false));
+    }
+}

@@ -1,0 +1,80 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import com.github.luben.zstd.Zstd;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** Writes the parts of all stored formats; {@link ByteReader} reads them. Not thread-safe. */
+final class ByteWriter {
+    /** Fewer bytes gain nothing from compression. */
+    private static final int MIN_COMPRESSED = 64;
+
+    private static final int ZSTD_LEVEL = 1;
+
+    private byte[] bytes = new byte[64];
+    private int size;
+
+    int size() {
+        return size;
+    }
+
+    /** Seven bits a byte, the lowest first. */
+    ByteWriter count(long number) {
+        reserve(10);
+        long rest = number;
+        for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
+            bytes[size++] = (byte) (rest | 0x80);
+        }
+        bytes[size++] = (byte) rest;
+        return this;
+    }
+
+    ByteWriter signed(long number) {
+        return count(zigzag(number));
+    }
+
+    /** Moves the sign to the lowest bit. */
+    static long zigzag(long number) {
+        return (number << 1) ^ (number >> 63);
+    }
+
+    ByteWriter flag(boolean flag) {
+        return count(flag ? 1 : 0);
+    }
+
+    ByteWriter real(double number) {
+        reserve(Double.BYTES);
+        ByteBuffer.wrap(bytes).putDouble(size, number);
+        size += Double.BYTES;
+        return this;
+    }
+
+    ByteWriter text(String text) {
+        return bytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    ByteWriter bytes(byte[] more) {
+        count(more.length);
+        reserve(more.length);
+        System.arraycopy(more, 0, bytes, size, more.length);
+        size += more.length;
+        return this;
+    }
+
+    /** The length, and then the bytes: as a frame of Zstandard if that is shorter. */
+    ByteWriter compressed(byte[] plain) {
+        byte[] packed = plain.length < MIN_COMPRESSED ? plain : Zstd.compress(plain, ZSTD_LEVEL);
+        return count(plain.length).bytes(packed.length < plain.length ? packed : plain);
+    }
+
+    byte[] toArray() {
+        return Arrays.copyOf(bytes, size);
+    }
+
+    private void reserve(int more) {
+        if (size + more > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(size + more, 2 * bytes.length));
+        }
+    }
+}

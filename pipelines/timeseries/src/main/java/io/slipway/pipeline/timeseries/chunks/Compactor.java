@@ -1,0 +1,173 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.Track;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+
+/**
+ * Turns the log into segments, and small segments into larger ones. It only adds: {@link Cleaner} removes what is
+ * replaced. So it can stop anywhere, and several can work on the same bucket at the price of double work. Thread-safe.
+ */
+final class Compactor {
+    /** A segment is rewritten with the later ones when these weigh so many times as much. */
+    private static final double GROWTH = 2.5;
+
+    /** The same for a bucket that gets no more points. */
+    private static final double IDLE_GROWTH = 0.05;
+
+    /** A segment with less is always rewritten. */
+    private static final long TINY_WEIGHT = 64 * 1024;
+
+    private static final int PAGES_AT_ONCE = 32;
+
+    private final ChunkTables tables;
+    private final SegmentReader segments;
+    private final InstantSource clock;
+    private final LongSupplier ids;
+    private final long maxWeight;
+
+    /**
+     * @param ids random numbers
+     * @param maxWeight how much of the log it holds in memory
+     */
+    Compactor(ChunkTables tables, InstantSource clock, LongSupplier ids, long maxWeight) {
+        this.tables = tables;
+        this.clock = clock;
+        this.ids = ids;
+        this.maxWeight = maxWeight;
+        segments = new SegmentReader(tables, 0);
+    }
+
+    /**
+     * Compacts what is in the log of a track now. A bucket that fails does not keep the others from it.
+     *
+     * @param maxRewritten the weight of segments that one step rewrites only to have fewer of them
+     */
+    void compact(Track track, long maxRewritten) {
+        // Before its rows are copied, a bucket would lose its deletions.
+        boolean converting = StoreException.await(tables.state()).format() != StorageFormat.CHUNKS;
+        List<Manifest> due = tables.manifests(track).stream()
+                .filter(one -> one.hasLog() && (!converting || one.hasRows()))
+                .toList();
+        long sealed = due.stream()
+                .mapToLong(one -> Objects.requireNonNull(one.written()).to())
+                .max()
+                .orElse(0);
+        if (!due.isEmpty()) {
+            tables.seal(sealed);
+        }
+        StoreException.tryEach(due, first -> {
+            Manifest manifest = first;
+            while (compactFirstGap(manifest, sealed, maxRewritten)) {
+                manifest = tables.manifest(track, first.bucket());
+            }
+        });
+    }
+
+    /** Returns whether another gap may be left. */
+    private boolean compactFirstGap(Manifest manifest, long sealed, long maxRewritten) {
+        List<Manifest.Layer> layers = manifest.layers();
+        List<Segment> before = segmentsBeforeLog(layers);
+        Versions gap = before.size() == layers.size()
+                ? null
+                : layers.get(before.size()).versions();
+        if (gap == null || gap.from() > sealed) {
+            return false;
+        }
+        Changes changes = Changes.read(
+                tables,
+                manifest,
+                new Versions(gap.from(), Math.min(gap.to(), sealed)),
+                new SeriesFilter(Selection.ALL),
+                maxWeight);
+        if (tables.manifest(manifest.track(), manifest.bucket()).isTrimmed(changes.versions())) {
+            return true;
+        }
+        List<Segment> merged =
+                changes.hasDeletions() ? before : worthMerging(before, changes.weight(), GROWTH, maxRewritten);
+        long from = merged.isEmpty() ? gap.from() : merged.get(0).versions().from();
+        write(manifest, new Versions(from, changes.versions().to()), changes.over(read(manifest, merged)));
+        return changes.versions().to() < gap.to() || before.size() + 1 < layers.size();
+    }
+
+    /** The segments that {@link #merge} would make one. */
+    static List<Segment> toMerge(Manifest manifest, boolean idle) {
+        List<Segment> last =
+                worthMerging(segmentsBeforeLog(manifest.layers()), 0, idle ? IDLE_GROWTH : GROWTH, Long.MAX_VALUE);
+        return last.size() < 2 ? List.of() : last;
+    }
+
+    /** Merges segments, more readily if the bucket gets no more points. */
+    void merge(Manifest manifest, boolean idle) {
+        List<Segment> merged = toMerge(manifest, idle);
+        if (!merged.isEmpty()) {
+            write(
+                    manifest,
+                    new Versions(
+                            merged.get(0).versions().from(),
+                            merged.get(merged.size() - 1).versions().to()),
+                    read(manifest, merged));
+        }
+    }
+
+    private static List<Segment> segmentsBeforeLog(List<Manifest.Layer> layers) {
+        return layers.stream()
+                .takeWhile(layer -> layer.segment() != null)
+                .map(layer -> Objects.requireNonNull(layer.segment()))
+                .toList();
+    }
+
+    /** The last segments. Each point is rewritten only when its segment grows by a factor, so a few times in all. */
+    private static List<Segment> worthMerging(List<Segment> segments, long added, double growth, long maxRewritten) {
+        int first = segments.size();
+        long later = added;
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            long weight = segments.get(i).content().weight();
+            if (later + weight <= maxRewritten && (later + weight < TINY_WEIGHT || later >= growth * weight)) {
+                first = i;
+            }
+            later += weight;
+        }
+        return segments.subList(first, segments.size());
+    }
+
+    private Cursor read(Manifest manifest, List<Segment> merged) {
+        Cursor all = Cursor.of(List.of());
+        for (Segment segment : merged) {
+            all = Overlay.of(all, segments.open(manifest, segment, new SeriesFilter(Selection.ALL), PAGES_AT_ONCE));
+        }
+        return all;
+    }
+
+    /** Writes a segment. It is in the manifest before its first block, so that a crash leaves no block unknown. */
+    void write(Manifest manifest, Versions versions, Cursor chunks) {
+        var id = new UUID(clock.millis() * 1000, ids.getAsLong());
+        tables.save(
+                manifest.track(),
+                manifest.bucket(),
+                new Segment(id, versions, Segment.State.WRITING, clock.millis(), Segment.Content.NONE));
+        int[] blocks = {0};
+        var times = new LongSummaryStatistics();
+        var writer = new BlockWriter(true, parts -> tables.writeBlock(id, blocks[0]++, parts));
+        while (chunks.hasNext()) {
+            Chunk chunk = chunks.next();
+            times.accept(chunk.firstMs());
+            times.accept(chunk.lastMs());
+            writer.add(chunk.series(), chunk.points());
+        }
+        long weight = writer.finish();
+        var content = new Segment.Content(blocks[0], weight, times.getMin(), times.getMax());
+        tables.save(
+                manifest.track(),
+                manifest.bucket(),
+                new Segment(id, versions, Segment.State.READY, clock.millis(), content));
+    }
+}

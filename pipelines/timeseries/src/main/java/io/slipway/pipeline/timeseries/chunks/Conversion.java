@@ -1,0 +1,149 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Points;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Converts a keyspace from rows to chunks while it is used: {@link #copy}, {@link #verify}, {@link #dropRows}. Each step
+ * can be interrupted and repeated. Not thread-safe.
+ *
+ * @param store uses the other three
+ */
+public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, ChunkTables tables) {
+    /** Gets the number of finished buckets often. May throw to stop the step. */
+    @FunctionalInterface
+    public interface Progress {
+        void report(long done, long total);
+    }
+
+    private record Place(Track track, Bucket bucket) {}
+
+    /** Copies the buckets that are not copied yet, and then makes all programs use chunks. Returns the points copied. */
+    public long copy(Progress progress) {
+        if (format() == StorageFormat.CHUNKS) {
+            return 0;
+        }
+        tables.advance(StorageFormat.CONVERTING);
+        long copied = forEachPlace(progress, (place, alive) -> {
+            long[] points = {0};
+            if (!tables.manifest(place.track, place.bucket).hasRows()
+                    && (!place.track.ends() || rowsOf(place).hasNext())) {
+                chunks.replace(
+                        place.track,
+                        place.bucket,
+                        () -> currentRowsOf(place).map(chunk -> {
+                            alive.run();
+                            points[0] += chunk.count();
+                            return chunk;
+                        }));
+            }
+            return points[0];
+        });
+        tables.advance(StorageFormat.CHUNKS);
+        tables.tracks().keySet().forEach(chunks::compact);
+        return copied;
+    }
+
+    /**
+     * Looks for each row in the chunks, and adds those that are missing: a program that knows no chunks wrote them, or
+     * a write that failed half-way. Returns their number.
+     */
+    public long verify(Progress progress) {
+        requireChunks();
+        return !rows.exists()
+                ? 0
+                : forEachPlace(progress, (place, alive) -> {
+                    long added = 0;
+                    Cursor stored = chunks.scan(place.track, Selection.ALL.in(place.bucket));
+                    for (Cursor expected = rowsOf(place); expected.hasNext(); alive.run()) {
+                        Chunk missing = stored.filter(expected.next(), false);
+                        added += missing == null ? 0 : add(place.track, missing);
+                    }
+                    // Rows do not get the corrections that have come since the copy.
+                    return added == 0
+                            ? 0
+                            : Math.max(0, added - store.removeSuperseded(place.track.metric(), place.bucket));
+                });
+    }
+
+    /** The last step. */
+    public void dropRows() {
+        requireChunks();
+        rows.drop();
+    }
+
+    private StorageFormat format() {
+        return StoreException.await(tables.state()).format();
+    }
+
+    private void requireChunks() {
+        if (format() != StorageFormat.CHUNKS) {
+            throw new IllegalStateException("the rows are not copied yet; start the plan convert from its beginning");
+        }
+    }
+
+    /** Looks again at both sides, because the points may just have been written or deleted. */
+    private int add(Track track, Chunk missing) {
+        Tags tags = Tags.parse(missing.series());
+        var selection = new Selection(missing.firstMs(), missing.lastMs(), tags::equals);
+        Chunk still = chunks.scan(track, selection).filter(missing, false);
+        still = still == null ? null : rows.scan(track, selection).filter(still, true);
+        if (still == null) {
+            return 0;
+        }
+        Points points = still.points();
+        StoreException.await(chunks.write(
+                track,
+                IntStream.range(0, points.size())
+                        .mapToObj(i -> StoredPoint.read(
+                                        track.metric(), tags, points.detail(i), points.time(i), points.value(i))
+                                .withVersion(points.version(i)))
+                        .toList()));
+        return points.size();
+    }
+
+    /** Another conversion may have finished meanwhile, and rows would lack the changes since then. */
+    private Cursor currentRowsOf(Place place) {
+        if (format() != StorageFormat.CONVERTING) {
+            throw StoreException.retry("another installation has converted the keyspace meanwhile");
+        }
+        return rowsOf(place);
+    }
+
+    private Cursor rowsOf(Place place) {
+        return rows.scan(place.track, Selection.ALL.in(place.bucket));
+    }
+
+    /** Returns the sum of the results. The newest buckets, which get most changes, come last. */
+    private long forEachPlace(Progress progress, ToLongBiFunction<Place, Runnable> work) {
+        List<Place> places = new ArrayList<>();
+        for (String metric : rows.metricNames()) {
+            for (Track track : List.of(Track.endsOf(metric), Track.pointsOf(metric))) {
+                rows.buckets(track, Selection.ALL.startMs(), Selection.ALL.endMs())
+                        .forEach(bucket -> places.add(new Place(track, bucket)));
+            }
+        }
+        places.sort(Comparator.comparing(Place::bucket));
+        long sum = 0;
+        for (int i = 0; i < places.size(); i++) {
+            int done = i;
+            Runnable alive = () -> progress.report(done, places.size());
+            alive.run();
+            sum += work.applyAsLong(places.get(i), alive);
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,112 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Writes;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Appends changes to the log. A compactor seals a version and then reads the log; this appends and then reads the seal.
+ * So either the compactor sees an entry, or this sees that it came too late and appends it again, whatever the clocks
+ * say.
+ *
+ * <p>Queries hold the log in memory. So a process that has written much compacts it, and its writes wait while that
+ * falls behind. Thread-safe.
+ */
+final class LogWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
+    private static final int MAX_ATTEMPTS = 20;
+
+    /** So many entries are compacted, however small they are. */
+    private static final int MAX_ENTRIES = 500;
+
+    /** Larger merges, in times the log's weight, would hold up writes and are left to {@link Upkeep}. */
+    private static final int MAX_REWRITTEN = 20;
+
+    /** What this process has written to a track since it last began to compact it. */
+    private static final class Backlog {
+        private long weight;
+        private CompletableFuture<Void> compaction = CompletableFuture.completedFuture(null);
+    }
+
+    private final ChunkTables tables;
+    private final InstantSource clock;
+    private final Compactor compactor;
+    private final Executor background;
+    private final long maxWeight;
+    private final AtomicLong lastVersion = new AtomicLong();
+    private final Map<Track, Backlog> backlogs = new HashMap<>();
+
+    LogWriter(ChunkTables tables, InstantSource clock, Compactor compactor, Executor background, long maxWeight) {
+        this.tables = tables;
+        this.clock = clock;
+        this.compactor = compactor;
+        this.background = background;
+        this.maxWeight = maxWeight;
+    }
+
+    /** A version above all that this process has used or seen sealed. */
+    long nextVersion() {
+        Instant now = clock.instant();
+        long nowUs = now.getEpochSecond() * 1_000_000 + now.getNano() / 1000;
+        return lastVersion.updateAndGet(last -> Math.max(last + 1, nowUs));
+    }
+
+    /** Appends entries that may be applied in any order, and that weigh so much together. */
+    CompletableFuture<Void> append(Track track, Map<Bucket, List<byte[]>> entries, long weight) {
+        List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
+        entries.forEach((bucket, some) -> some.forEach(entry -> writes.add(() -> append(track, bucket, entry, 1))));
+        return Writes.all(writes)
+                .thenCompose(stored -> account(track, weight + writes.size() * maxWeight / MAX_ENTRIES));
+    }
+
+    private CompletableFuture<Void> append(Track track, Bucket bucket, byte[] entry, int attempt) {
+        long version = nextVersion();
+        return tables.append(track, bucket, version, entry)
+                .thenCompose(stored -> tables.state())
+                .thenCompose(state -> {
+                    if (version > state.sealed()) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    lastVersion.accumulateAndGet(state.sealed(), Math::max);
+                    return attempt < MAX_ATTEMPTS
+                            ? append(track, bucket, entry, attempt + 1)
+                            : CompletableFuture.failedFuture(
+                                    StoreException.retry("compactions overtook a write of metric " + track.metric()
+                                            + " " + attempt + " times; check the clocks of the agents"));
+                });
+    }
+
+    private synchronized CompletableFuture<Void> account(Track track, long weight) {
+        Backlog backlog = backlogs.computeIfAbsent(track, key -> new Backlog());
+        backlog.weight += weight;
+        if (backlog.weight >= maxWeight) {
+            if (!backlog.compaction.isDone()) {
+                return backlog.compaction.thenCompose(done -> account(track, 0));
+            }
+            backlog.weight = 0;
+            backlog.compaction = CompletableFuture.runAsync(() -> compact(track), background);
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private void compact(Track track) {
+        try {
+            compactor.compact(track, MAX_REWRITTEN * maxWeight);
+        } catch (RuntimeException e) {
+            LOG.warn("cannot compact metric {}, it will be repeated: {}", track.metric(), e.getMessage());
+        }
+    }
+}

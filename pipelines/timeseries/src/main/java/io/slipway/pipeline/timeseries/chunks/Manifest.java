@@ -1,0 +1,66 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Track;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the points of one track and bucket are.
+ *
+ * @param written the versions of its first and last change; null if it never had one in the log
+ */
+public record Manifest(Track track, Bucket bucket, @Nullable Versions written, List<Segment> segments) {
+    /**
+     * Changes that are applied on top of those of the layers before. Layers may overlap, because repeating changes in
+     * their order does no harm.
+     *
+     * @param segment null if they are only in the log
+     */
+    record Layer(Versions versions, @Nullable Segment segment) {}
+
+    public Manifest {
+        segments = List.copyOf(segments);
+    }
+
+    /** The segments that no other replaces, and the log wherever these leave a gap; the oldest first. */
+    List<Layer> layers() {
+        List<Segment> sorted = new ArrayList<>(segments);
+        sorted.removeIf(segment -> !segment.isReadable());
+        sorted.sort(Segment.REPLACING_FIRST);
+        List<Layer> layers = new ArrayList<>();
+        long next = 0;
+        for (Segment segment : sorted) {
+            if (segment.versions().to() >= next) {
+                addGap(next, segment.versions().from() - 1, layers);
+                layers.add(new Layer(segment.versions(), segment));
+                next = segment.versions().to() + 1;
+            }
+        }
+        addGap(next, Long.MAX_VALUE, layers);
+        return layers;
+    }
+
+    private void addGap(long from, long to, List<Layer> layers) {
+        if (written != null && from <= to && written.overlaps(new Versions(from, to))) {
+            layers.add(new Layer(new Versions(Math.max(from, written.from()), Math.min(to, written.to())), null));
+        }
+    }
+
+    /** Whether some changes are only in the log. */
+    boolean hasLog() {
+        return layers().stream().anyMatch(layer -> layer.segment == null);
+    }
+
+    /** Whether the log may have lost changes with these versions. */
+    boolean isTrimmed(Versions versions) {
+        return segments.stream().anyMatch(one -> one.isFinal() && one.versions().overlaps(versions));
+    }
+
+    /** Whether a conversion has copied its rows, which are before all versions. */
+    boolean hasRows() {
+        return segments.stream()
+                .anyMatch(one -> one.isReadable() && one.versions().from() == 0);
+    }
+}

@@ -1,0 +1,12 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Storage;
+
+/** The storage of releases before 0.3.0, as far as a conversion needs to know it. */
+public interface RowStorage extends Storage {
+    /** Whether its points have not been dropped. */
+    boolean exists();
+
+    /** Removes its tables, so that programs that still use them fail instead of working on outdated points. */
+    void drop();
+}

@@ -1,0 +1,130 @@
+package io.slipway.pipeline.timeseries.prometheus;
+
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
+import io.slipway.pipeline.timeseries.aggregation.History;
+import io.slipway.pipeline.timeseries.aggregation.QueryJson;
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Points;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The store as one request of PromQL sees it. Names are read at most once. Not thread-safe. */
+final class StoreSource implements Expression.Source {
+    private final Store store;
+    private final MetricReaders readers;
+    private final Allowance allowance;
+    private final Names metrics;
+    private final Names labels;
+
+    private record Opened(Cursor points, @Nullable Cursor ends) {}
+
+    StoreSource(Store store, MetricReaders readers, Allowance allowance) {
+        this.store = store;
+        this.readers = readers;
+        this.allowance = allowance;
+        metrics = Names.ofMetrics(store::metricNames);
+        labels = Names.ofLabels(store::tagNames);
+    }
+
+    Names metrics() {
+        return metrics;
+    }
+
+    Names labels() {
+        return labels;
+    }
+
+    @Override
+    public Allowance allowance() {
+        return allowance;
+    }
+
+    @Override
+    public void read(
+            Expression.Selector selector,
+            long afterMs,
+            long untilMs,
+            boolean withEnds,
+            Expression.SeriesReader reader) {
+        Selection selection = selection(selector, Math.max(QueryJson.FIRST_MS, afterMs + 1), untilMs);
+        History history = history();
+        allowance.nextMetric();
+        Function<String, Opened> open = metric -> {
+            Cursor points = history.scan(metric, selection);
+            return new Opened(
+                    points,
+                    points.hasNext() && withEnds ? store.storage().scan(Track.endsOf(metric), selection) : null);
+        };
+        readers.forEach(matching(selector), open, (metric, opened) -> {
+            for (Chunk first = opened.points.peek(); first != null; first = opened.points.peek()) {
+                String series = first.series();
+                Points ends = opened.ends == null ? null : opened.ends.take(series, afterMs, untilMs, null);
+                reader.accept(
+                        labelsOf(metric, Tags.parse(series)), new Cursor(() -> next(opened.points, series)), ends);
+            }
+        });
+    }
+
+    private @Nullable Chunk next(Cursor points, String series) {
+        Chunk next = points.peek();
+        if (next == null || !next.series().equals(series)) {
+            return null;
+        }
+        allowance.read(next.count());
+        return points.next();
+    }
+
+    /** Passes the metrics and tags of the series that match, without reading points. */
+    void forEachSeries(Expression.Selector selector, long startMs, long endMs, BiConsumer<String, Tags> reader) {
+        Selection selection = selection(selector, startMs, endMs);
+        History history = history();
+        readers.forEach(
+                matching(selector),
+                metric -> history.series(metric, selection),
+                (metric, all) -> all.forEach(series -> {
+                    allowance.read(1);
+                    reader.accept(metric, Tags.parse(series));
+                }));
+    }
+
+    /** The labels of a series, with its name. */
+    Map<String, String> labelsOf(String metric, Tags tags) {
+        Map<String, String> series = new TreeMap<>();
+        tags.values().forEach((name, value) -> series.put(labels.shown(name), value));
+        series.put(WriteMessage.NAME, metrics.shown(metric));
+        return series;
+    }
+
+    private History history() {
+        return new History(store.storage(), metrics.all(), History.Stamp.END);
+    }
+
+    /** The stored names of the metrics that a selector can match. */
+    private List<String> matching(Expression.Selector selector) {
+        return metrics.all().stream()
+                .filter(name -> selector.matchers().stream()
+                        .allMatch(matcher -> matcher.matchesMetric(name, metrics.shown(name))))
+                .toList();
+    }
+
+    private static Selection selection(Expression.Selector selector, long startMs, long endMs) {
+        var onTags = selector.matchers().stream()
+                .filter(matcher -> !matcher.label().equals(WriteMessage.NAME))
+                .toList();
+        return new Selection(
+                startMs,
+                endMs,
+                onTags.isEmpty()
+                        ? Selection.ANY_SERIES
+                        : tags -> onTags.stream().allMatch(matcher -> matcher.matches(tags)));
+    }
+}

@@ -1,0 +1,119 @@
+package io.slipway.pipeline.timeseries.prometheus;
+
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Points;
+import io.slipway.pipeline.timeseries.core.Summary;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a function to the range before each step, for one series whose chunks come in order. It holds only the range
+ * that is still open, and only its summaries if the function needs no more. Not thread-safe.
+ */
+final class Windows {
+    private final WindowFunction function;
+    private final Steps ends;
+    private final long rangeMs;
+    private final double[][] parameters;
+    private final double[] values;
+    private final Samples samples = new Samples();
+
+    /** Each lies between two neighbouring starts or ends of ranges. */
+    private final Deque<Summary> summaries = new ArrayDeque<>();
+
+    private final @Nullable Points seriesEnds;
+    private long intervalStartMs = Long.MAX_VALUE;
+    private long intervalEndMs = Long.MIN_VALUE;
+    private int step;
+
+    /**
+     * @param ends the last millisecond of each range
+     * @param parameters the values of each for all steps
+     * @param seriesEnds times from which the series has no last value
+     */
+    Windows(WindowFunction function, Steps ends, long rangeMs, double[][] parameters, @Nullable Points seriesEnds) {
+        this.function = function;
+        this.ends = ends;
+        this.rangeMs = rangeMs;
+        this.parameters = parameters;
+        this.seriesEnds = seriesEnds;
+        values = new double[ends.count()];
+    }
+
+    void add(Chunk chunk) {
+        finishBefore(chunk.firstMs());
+        if (step == values.length || chunk.lastMs() <= ends.at(step) - rangeMs) {
+            return; // between two ranges
+        }
+        if (function.needsOnlySummary()) {
+            chunk.summarize(this::intervalEnd, this::add);
+        } else {
+            samples.addAll(chunk.points());
+        }
+    }
+
+    private void add(Summary summary) {
+        finishBefore(summary.firstMs());
+        Summary last = summaries.peekLast();
+        summaries.add(
+                last != null && summary.firstMs() <= intervalEnd(last.lastMs())
+                        ? summaries.removeLast().plus(summary)
+                        : summary);
+    }
+
+    /** The number of samples that it holds. */
+    int held() {
+        return samples.size();
+    }
+
+    /** The values of all steps. */
+    double[] finish() {
+        finishBefore(Long.MAX_VALUE);
+        return values;
+    }
+
+    /** The first time from {@code atMs} on at which a range ends, or after which one begins. */
+    private long intervalEnd(long atMs) {
+        if (atMs < intervalStartMs || atMs > intervalEndMs) {
+            intervalStartMs = atMs;
+            intervalEndMs = Math.min(ends.notBefore(atMs), ends.notBefore(atMs + rangeMs) - rangeMs);
+        }
+        return intervalEndMs;
+    }
+
+    private void finishBefore(long atMs) {
+        int from = 0;
+        int to = 0;
+        for (; step < values.length && ends.at(step) < atMs; step++) {
+            long endMs = ends.at(step);
+            if (function.needsOnlySummary()) {
+                values[step] = ofSummaries(endMs);
+                continue;
+            }
+            from = samples.until(endMs - rangeMs, from);
+            to = samples.until(endMs, Math.max(from, to));
+            var numbers = new double[parameters.length];
+            for (int i = 0; i < numbers.length; i++) {
+                numbers[i] = parameters[i][step];
+            }
+            values[step] = function.apply(samples, from, to, endMs - rangeMs, endMs, numbers);
+        }
+        samples.dropFirst(samples.until(ends.at(step) - rangeMs, from));
+    }
+
+    private double ofSummaries(long endMs) {
+        while (!summaries.isEmpty() && summaries.element().lastMs() <= endMs - rangeMs) {
+            summaries.remove();
+        }
+        Summary all = null;
+        for (Summary one : summaries) {
+            all = all == null ? one : all.plus(one);
+        }
+        return all == null
+                        || (seriesEnds != null
+                                && seriesEnds.between(all.lastMs() + 1, endMs).size() > 0)
+                ? Double.NaN
+                : function.apply(all);
+    }
+}

@@ -1,0 +1,157 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import io.slipway.pipeline.timeseries.testing.MemoryTables;
+import io.slipway.pipeline.timeseries.testing.PlainMap;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class ChunkStorageTest {
+    private static final Bucket BUCKET = Bucket.of(0);
+    private static final Conversion.Progress SILENT = (done, total) -> {};
+
+    private final MemoryTables tables = new MemoryTables(StorageFormat.CHUNKS);
+    private final ChunkStorage chunks = MemoryStore.chunksOn(tables);
+    private final MemoryStore store = new MemoryStore(chunks);
+
+    private static List<StoredPoint> point(long atMs, double value) {
+        return List.of(StoredPoint.read("m", Tags.parse("s=1"), "", atMs, Value.of(value)));
+    }
+
+    private List<String> values() {
+        return PlainMap.read(MemoryStore.chunksOn(tables), Selection.ALL).stream()
+                .map(point -> point.get(3).toString())
+                .toList();
+    }
+
+    private void loseBlocks(Segment.State state) {
+        tables.manifest(PlainMap.TRACK, BUCKET).segments().stream()
+                .filter(segment -> segment.state() == state)
+                .forEach(segment -> tables.deleteBlock(segment.id(), 0));
+    }
+
+    @Test
+    void makesASegmentAgainThatABackupHasWithoutItsBlocks() {
+        store.write(point(1, 1));
+        store.compact();
+        store.write(point(2, 2));
+        chunks.upkeep(Duration.ZERO, Duration.ofHours(1)).run();
+        loseBlocks(Segment.State.READY);
+        assertThatThrownBy(this::values).hasMessageContaining("metric m in the 28 days from 1970-01-01");
+
+        store.compact();
+
+        assertThat(values()).containsExactly("1", "2");
+    }
+
+    @Test
+    void reportsLostBlocksUntilTheirBucketIsDeleted() {
+        store.write(point(1, 1));
+        store.compact();
+        loseBlocks(Segment.State.SETTLED);
+        store.compact();
+        assertThatThrownBy(this::values).hasMessageContaining("is missing");
+        var rows = new PlainMap();
+        rows.drop();
+
+        new MemoryStore(new ConvertibleStorage(rows, chunks, tables))
+                .delete("m", -5, Bucket.LENGTH_MS, Selection.ANY_SERIES);
+
+        assertThat(values()).isEmpty();
+    }
+
+    @Test
+    void keepsThePointsOfAWriterWhoseClockIsBehind() {
+        store.write(point(1, 1));
+        store.compact();
+
+        new ChunkStorage(tables, InstantSource.fixed(Instant.EPOCH), () -> 0, Runnable::run, 1 << 20)
+                .write(PlainMap.TRACK, point(1, 2));
+
+        assertThat(values()).containsExactly("2");
+    }
+
+    @Test
+    void writesWaitWhileCompactionsAreBehind() {
+        Deque<Runnable> compactions = new ArrayDeque<>();
+        var busy = new ChunkStorage(tables, InstantSource.system(), () -> 0, compactions::add, 1);
+
+        assertThat(busy.write(PlainMap.TRACK, point(1, 1))).isCompleted();
+        CompletionStage<Void> second = busy.write(PlainMap.TRACK, point(2, 2));
+        assertThat(second).isNotDone();
+        compactions.remove().run();
+
+        assertThat(second).isCompleted();
+    }
+
+    @Test
+    void aConversionAddsWhatAnEarlierReleaseWroteMeanwhile() {
+        var rows = new PlainMap();
+        rows.write(PlainMap.TRACK, point(1, 1));
+        rows.write(PlainMap.TRACK, point(2, 2));
+        store.write(point(1, 7));
+        var conversion = new Conversion(store, rows, chunks, tables);
+
+        assertThat(conversion.verify(SILENT)).isOne();
+        assertThat(conversion.verify(SILENT)).isZero();
+        assertThat(values()).containsExactly("7", "2");
+    }
+
+    @Test
+    void aSensorNeedsLessThanAByteForEachPoint() {
+        var random = new Random(1);
+        double celsius = 15;
+        List<StoredPoint> points = new ArrayList<>();
+        for (int i = 0; i < 20_000; i++) {
+            celsius += random.nextGaussian() * 0.15;
+            points.addAll(point(i * 300_000L, Math.rint(celsius * 10) / 10));
+        }
+        store.write(points);
+        store.compact();
+
+        assertThat(tables.blockBytes()).isLessThan(12_000);
+    }
+
+    @Test
+    void splitsManySeriesAndLongDetailsIntoBlocksThatCassandraTakes() {
+        var random = new Random(1);
+        var noise = new byte[4000];
+        List<StoredPoint> points = new ArrayList<>();
+        for (int i = 0; i < 5000; i++) {
+            points.add(StoredPoint.read("m", Tags.parse("s=" + i), "", i, Value.of(i)));
+            random.nextBytes(noise);
+            points.add(StoredPoint.read(
+                    "m", Tags.NONE, "text=" + HexFormat.of().formatHex(noise, 0, i < 1500 ? 4000 : 4), 7, Value.of(i)));
+        }
+        var model = new PlainMap();
+        model.write(PlainMap.TRACK, points);
+        store.write(points);
+        List<Integer> sizes = new ArrayList<>();
+        tables.readLog(
+                PlainMap.TRACK,
+                BUCKET,
+                new Versions(0, Long.MAX_VALUE - 1),
+                (version, entry) -> sizes.add(entry.length));
+        store.compact();
+
+        assertThat(sizes).hasSizeGreaterThan(5).allMatch(size -> size < 3_000_000);
+        assertThat(PlainMap.read(chunks, Selection.ALL)).isEqualTo(model.expected(Selection.ALL));
+    }
+}
