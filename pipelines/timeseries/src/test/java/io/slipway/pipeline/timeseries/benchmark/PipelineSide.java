@@ -122,6 +122,7 @@ final class PipelineSide extends Side {
         return tables;
     }
 
+    @SuppressWarnings("BanJNDI") // the server is a child of this process, on loopback
     private void manage(Consumer<StorageService> action) {
         String url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
         try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(url))) {
