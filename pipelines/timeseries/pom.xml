@@ -92,6 +92,13 @@
             </exclusions>
         </dependency>
         <dependency>
+            <!-- In the version of the web UI, so that agents have it for the locks of earlier releases. -->
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>uplot</artifactId>
+            <version>1.6.30</version>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>org.tukaani</groupId>
             <artifactId>xz</artifactId>
         </dependency>

@@ -4,43 +4,36 @@ import io.slipway.pipeline.timeseries.serving.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Serves the web page with its scripts and style from the jar. It loads nothing from other sites. */
 final class Page {
-    private record File(String resource, String contentType) {}
-
-    private static final Map<String, File> FILES = Map.of(
-            "/",
-            new File("index.html", "text/html; charset=UTF-8"),
-            "/index.html",
-            new File("index.html", "text/html; charset=UTF-8"),
-            "/page.js",
-            new File("page.js", "text/javascript; charset=UTF-8"),
-            "/reading.js",
-            new File("reading.js", "text/javascript; charset=UTF-8"),
-            "/rollups.js",
-            new File("rollups.js", "text/javascript; charset=UTF-8"),
-            "/charts.js",
-            new File("charts.js", "text/javascript; charset=UTF-8"),
-            "/theme.css",
-            new File("theme.css", "text/css; charset=UTF-8"),
-            "/page.css",
-            new File("page.css", "text/css; charset=UTF-8"));
+    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+    private static final Map<String, String> ALIASES =
+            Map.of("/", "index.html", "/uplot.js", UPLOT + "uPlot.iife.min.js", "/uplot.css", UPLOT + "uPlot.min.css");
 
     Response respond(String path) {
-        File file = FILES.get(path);
-        if (file == null) {
-            return Response.error(404, "unknown path " + path + "; the page is at /, the API below /api/v1");
+        if (!path.matches("/([a-z]+\\.(html|css|js))?")) {
+            return unknown(path);
         }
-        try (InputStream in = Page.class.getResourceAsStream(file.resource())) {
+        String resource = ALIASES.getOrDefault(path, path.substring(1));
+        try (InputStream in = Page.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException("missing from the jar: " + file.resource());
+                return unknown(path);
             }
-            byte[] bytes = in.readAllBytes();
-            return new Response(200, file.contentType(), out -> out.write(bytes));
+            // uPlot's build as a module is not minified, and three times as large.
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    + (path.equals("/uplot.js") ? "\nexport default uPlot;\n" : "");
+            String type = resource.substring(resource.lastIndexOf('.') + 1).replace("js", "javascript");
+            return new Response(
+                    200, "text/" + type + "; charset=UTF-8", out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file.resource(), e);
+            throw new UncheckedIOException("cannot read " + resource, e);
         }
+    }
+
+    private static Response unknown(String path) {
+        return Response.error(404, "unknown path " + path + "; the page is at /, the API below /api/v1");
     }
 }

@@ -1,79 +1,52 @@
-"use strict";
+// Queries the API in parts whose results are added. Independent of the page.
+import { DAY, SECOND, slotOf } from "./times.js";
 
-/** Queries the API in parts whose results are added, and converts days of a time zone. Independent of the page. */
-const Reading = (() => {
-  const DAY = 24 * 3600 * 1000;
-  /** The desired number of points per part: large enough for speed, small enough to show progress. */
-  let goodPoints = 200000;
-  /** The length of the next part in ms, adjusted to the previous ones. */
-  let length = DAY;
+/** How long a part should take: long enough for speed, short enough to show progress. */
+const GOOD_MS = 1.5 * SECOND;
+/** A part that follows an empty time can be far too large. It is given up after this time. */
+const PATIENCE_MS = 15 * SECOND;
+/** With many series even a short part is slow, so a part may take a multiple of the fastest, up to this time. */
+const LONGEST_MS = 30 * SECOND;
+const GOOD_VALUES = 400000, MOST_GROWTH = 8;
 
-  async function ask(path, body, signal) {
-    const post = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
-    const response = await fetch(path, { signal, ...(body ? post : {}) });
-    const answer = await response.json();
-    if (!response.ok) {
-      throw Object.assign(new Error((answer.errors || [response.statusText]).join("; ")), { maxPoints: answer.maxPoints });
+export async function ask(path, body, signal) {
+  const post = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
+  const response = await fetch(path, { signal, ...(body ? post : {}) });
+  if (response.ok) return response.json();
+  const { errors = [`status ${response.status}`], maxPoints } = await response.json().catch(() => ({}));
+  throw Object.assign(new Error(errors.join("; ")), { status: response.status, maxPoints });
+}
+
+/**
+ * Reads a span in parts, the newest first. A part starts at one of the `edges` or with the span, or is between two
+ * edges. One that the API refuses for its size, or that takes too long, is read again in smaller ones.
+ * @param request makes the query of a part, without its times
+ * @param take gets each part with its answers
+ */
+export async function inParts({ span, edges, signal, request, take }) {
+  let end = span.end, length = DAY, growth = MOST_GROWTH, patience = PATIENCE_MS, fastest = Infinity;
+  while (end >= span.start) {
+    const wanted = Math.max(span.start, end + 1 - Math.max(1, Math.round(length)));
+    const edge = wanted === span.start ? Infinity : edges[slotOf(edges, wanted - 1) + 1];
+    const part = { start: edge <= end ? edge : wanted, end }, taken = end + 1 - part.start;
+    const started = performance.now(), late = AbortSignal.timeout(patience);
+    const answer = await ask("api/v1/datapoints/query", { ...request(part), start_absolute: part.start, end_absolute: end },
+      AbortSignal.any([signal, late])).catch(error => {
+      if (signal.aborted || taken === 1 || !(error.maxPoints || late.aborted)) throw error;
+    });
+    if (!answer) {
+      if (late.aborted) patience *= 2;
+      length = taken / MOST_GROWTH;
+      growth = 2;
+      continue;
     }
-    return answer;
+    const elapsed = Math.max(1, performance.now() - started);
+    const values = answer.queries.flatMap(query => query.results).reduce((sum, result) => sum + result.values.length, 0);
+    if (values) fastest = Math.min(fastest, elapsed);
+    const good = Math.min(LONGEST_MS, Math.max(GOOD_MS, 3 * fastest)), byTime = values ? good / elapsed : Infinity;
+    if (values) patience = Math.max(patience, Math.ceil(3 * good));
+    if (taken >= length / 2) length = taken * Math.min(growth, byTime, Math.max(1, GOOD_VALUES / values));
+    take(part, answer.queries);
+    end = part.start - 1;
   }
-
-  /**
-   * Reads a time range in parts, the newest first. read(part) returns the number of points in the part. If the API
-   * refuses a part because it has too many points, it is read again in smaller ones.
-   * Slots of `slot.length` ms start at `slot.origin`. A part starts at the start of a slot, or is inside one.
-   */
-  async function inParts(span, slot, read) {
-    const slotOf = ms => slot.origin + Math.floor((ms - slot.origin) / slot.length) * slot.length;
-    let end = span.end;
-    while (end >= span.start) {
-      const wanted = end + 1 - Math.max(1, Math.round(length));
-      const start = Math.max(span.start, slotOf(wanted) === slotOf(end) ? wanted : slotOf(wanted + slot.length - 1));
-      const taken = end + 1 - start;
-      try {
-        const points = await read({ start, end });
-        if (taken >= length / 2) length = taken * Math.min(8, goodPoints / Math.max(1, points));
-        end = start - 1;
-      } catch (error) {
-        if (!error.maxPoints || taken === 1) throw error;
-        goodPoints = Math.min(goodPoints, error.maxPoints / 2);
-        length = taken / 8;
-      }
-    }
-  }
-
-  const clocks = new Map();
-
-  /** The local time in `zone` at `ms`, as the milliseconds at which UTC has the same time. */
-  function clock(ms, zone) {
-    if (!clocks.has(zone)) {
-      clocks.set(zone, new Intl.DateTimeFormat("en-US", { timeZone: zone, hourCycle: "h23", year: "numeric", month: "numeric",
-        day: "numeric", hour: "numeric", minute: "numeric", second: "numeric" }));
-    }
-    const part = Object.fromEntries(clocks.get(zone).formatToParts(ms).map(p => [p.type, Number(p.value)]));
-    return Date.UTC(part.year, part.month - 1, part.day, part.hour, part.minute, part.second);
-  }
-
-  /** The day of `ms` in `zone`, as 2025-10-17. */
-  const dayOf = (ms, zone) => new Date(clock(ms, zone)).toISOString().slice(0, 10);
-
-  /** The first millisecond of a day like 2025-10-17 in `zone`, also where clocks change at midnight. */
-  function startOfDay(day, zone) {
-    const midnight = Date.parse(`${day}T00:00:00Z`);
-    const offsets = [midnight - DAY, midnight + DAY].map(ms => clock(ms, zone) - ms);
-    const possible = offsets.map(offset => midnight - offset).sort((a, b) => a - b);
-    return possible.find(ms => dayOf(ms, zone) === day) ?? possible[1];
-  }
-
-  /** The last millisecond of a day. */
-  function endOfDay(day, zone) {
-    const next = new Date(Date.parse(`${day}T00:00:00Z`) + DAY).toISOString().slice(0, 10);
-    return startOfDay(next, zone) - 1;
-  }
-
-  function isZone(name) {
-    try { return Boolean(new Intl.DateTimeFormat("en-US", { timeZone: name })); } catch { return false; }
-  }
-
-  return { ask, inParts, dayOf, startOfDay, endOfDay, isZone };
-})();
+}

@@ -20,6 +20,8 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,9 +51,31 @@ class PageTest {
             WebServer.start(new WebServer.Address("127.0.0.1", 0, List.of()), status, api::counters, this::respond);
 
     private Response respond(Request request) {
-        return request.path().equals(RollupsApi.PATH)
-                ? new RollupsApi(new SampleRollups("counted")).respond(request)
-                : api.respond(request);
+        return switch (request.path()) {
+            case RollupsApi.PATH -> new RollupsApi(new SampleRollups("counted")).respond(request);
+            case "/" ->
+                new Response(200, "text/html", out -> {
+                    api.respond(request).body().writeTo(out);
+                    out.write("<script src=viewer.js></script>".getBytes(StandardCharsets.UTF_8));
+                });
+            case "/viewer.js" ->
+                new Response(200, "text/javascript", out -> {
+                    try (InputStream script = PageTest.class.getResourceAsStream("viewer.js")) {
+                        script.transferTo(out);
+                    }
+                });
+            default -> api.respond(request);
+        };
+    }
+
+    /** One point a day of 2025, but none from April to October. */
+    private void measureWithAnOutage(String metric) {
+        long first = Instant.parse("2025-01-01T12:00:00Z").toEpochMilli();
+        for (int day = 0; day < 365; day = day == 89 ? 304 : day + 1) {
+            Point point = new Point(
+                    metric, Tags.of(Map.of("site", "north")), first + day * 1440 * MINUTE, Value.of(2.5 + day));
+            store.write(List.of(StoredPoint.of(point, Layouts.DEFAULTS)));
+        }
     }
 
     @AfterEach
@@ -59,7 +83,7 @@ class PageTest {
         server.close();
     }
 
-    /** Returns the DOM of the page at {@code address} when it has finished. */
+    /** Returns the DOM of the page at {@code address} when it has finished. A query has steps of viewer.js. */
     private String page(String address) throws IOException, InterruptedException {
         Path output = folder.resolve("page.html");
         Process browser = new ProcessBuilder(
@@ -113,7 +137,7 @@ class PageTest {
         store.add("other", Instant.parse("2025-10-18T05:00:00Z").toEpochMilli(), tags);
 
         assertThat(page("#metric=counted"))
-                .contains("By day and type", "7 points counted by the batch job", ">Jul 20, 2025</text>")
+                .contains("By day and type", "7 points counted by the batch job", "|Jul 21|")
                 .contains("Framed: 1 hot spot of", "&lt;b&gt;THEFT&lt;/b&gt;")
                 .containsPattern("id=\"batch-card\"[^>]*aria-label=\"Batch result\">");
         assertThat(page("#metric=other"))
@@ -136,6 +160,39 @@ class PageTest {
     }
 
     @Test
+    void showsAnOutageAsAGapAndZoomsInAndOut() throws Exception {
+        measureWithAnOutage("temp");
+        String year = ": temp: average by day; 151 points; ###_______##";
+
+        assertThat(page("?drag,back,drag,reset#zone=UTC"))
+                .contains("open" + year, "back" + year, "reset" + year, "No points from Apr 1, 2025 to Oct 31, 2025")
+                .containsPattern("drag: temp: average by 3 hours; 3. points; #{12};.*start=2025-02-0.*end=2025-03-1");
+    }
+
+    @Test
+    void leavesOutStrayPointsWithARemark() throws Exception {
+        measureWithAnOutage("temp");
+        store.add("temp", Instant.parse("2099-06-01T12:00:00Z").toEpochMilli(), Map.of("other", "tag"));
+        store.add("temp", Instant.parse("2025-06-01T12:00:00Z").getEpochSecond(), Map.of("site", "north"));
+
+        assertThat(page("?stray,reset#zone=UTC&aggregator=sum"))
+                .contains("open: temp: sum by week; 151 points; ###_______##", "stray: temp: sum by hour; 1 points")
+                .contains("1 point of temp on Jun 1, 2099", "1 point of temp on Jan 21, 1970", "By site");
+    }
+
+    @Test
+    void comparesMetricsInTheZoomOfItsUrl() throws Exception {
+        measureWithAnOutage("temp");
+        measureWithAnOutage("power");
+        store.add("alarms", Instant.parse("2025-01-05T12:00:00Z").toEpochMilli(), Map.of("type", "smoke"));
+
+        assertThat(page("?add,remove#metric=temp&metric=power&zone=UTC&start=2025-01-01T00:00Z&end=2025-01-10T23:00Z"))
+                .contains("open: temp: average by hour + power: average by hour; 10 points", "smoke")
+                .containsPattern("add: .*#metric=temp&amp;metric=power&amp;metric=alarms&")
+                .contains("remove: temp: average by 3 hours + alarms: count by 3 hours;");
+    }
+
+    @Test
     void appliesDaysAndTimeZoneOfItsUrl() throws Exception {
         store.add("crimes", Instant.parse("2025-10-18T04:59:00Z").toEpochMilli(), Map.of("type", "the day before"));
         store.add("crimes", Instant.parse("2025-10-18T05:00:00Z").toEpochMilli(), Map.of("type", "first minute"));
@@ -146,7 +203,7 @@ class PageTest {
 
         assertThat(page)
                 .contains(">2</span>points", "time in America/Chicago", "first minute", "last minute")
-                .contains(">Oct 18</text>", ">Oct 19</text>")
+                .contains("|Oct 18", "|Oct 19")
                 .doesNotContain("the day before", "the day after", "Oct 17", "Oct 20");
     }
 }
