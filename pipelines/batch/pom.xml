@@ -8,11 +8,36 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>pipeline-batch</artifactId>
-    <description>Counts the points of the time-series pipeline with Spark</description>
+    <description>Reads and counts the points of the time-series pipeline with Spark</description>
 
     <properties>
         <version.spark>4.2.0</version.spark>
     </properties>
+    <dependencyManagement>
+        <dependencies>
+            <!-- The versions that Spark brings: its Scala module refuses others. -->
+            <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-databind</artifactId>
+                <version>2.21.2</version>
+            </dependency>
+            <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-core</artifactId>
+                <version>2.21.2</version>
+            </dependency>
+            <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-annotations</artifactId>
+                <version>2.21</version>
+            </dependency>
+            <dependency>
+                <groupId>com.fasterxml.jackson.dataformat</groupId>
+                <artifactId>jackson-dataformat-yaml</artifactId>
+                <version>2.21.2</version>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -22,6 +47,16 @@
             <!-- Only its store and settings. Its libraries do not fit those of Spark. -->
             <groupId>io.slipway</groupId>
             <artifactId>pipeline-timeseries</artifactId>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-runtime</artifactId>
             <exclusions>
                 <exclusion>
                     <groupId>*</groupId>
@@ -107,6 +142,42 @@
                 <dependency>
                     <groupId>org.apache.spark</groupId>
                     <artifactId>spark-core_2.13</artifactId>
+                    <version>${version.spark}</version>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>org.apache.spark</groupId>
+                    <artifactId>spark-catalyst_2.13</artifactId>
+                    <version>${version.spark}</version>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>org.apache.spark</groupId>
+                    <artifactId>spark-sql-api_2.13</artifactId>
+                    <version>${version.spark}</version>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>org.apache.spark</groupId>
+                    <artifactId>spark-unsafe_2.13</artifactId>
                     <version>${version.spark}</version>
                     <scope>provided</scope>
                     <exclusions>

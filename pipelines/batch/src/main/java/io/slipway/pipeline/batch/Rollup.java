@@ -7,7 +7,6 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.rollups.Group;
 import io.slipway.pipeline.timeseries.rollups.HotSpot;
 import io.slipway.pipeline.timeseries.rollups.RollupRun;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -30,8 +29,6 @@ import scala.Tuple2;
 
 /** One run: executors read and count the points, and write the counts. */
 final class Rollup {
-    private static final long FIRST_MS = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
-    private static final long LAST_MS = Instant.parse("9999-12-31T23:59:59Z").toEpochMilli();
     private static final int TASKS_PER_CORE = 3;
 
     private final JavaSparkContext spark;
@@ -58,7 +55,7 @@ final class Rollup {
         String metric = options.metric();
         Grouping grouping = options.grouping();
         try (PointStore store = PointStore.open(options.store())) {
-            List<Bucket> buckets = store.buckets(metric, FIRST_MS, LAST_MS);
+            List<Bucket> buckets = store.buckets(metric, Selection.ALL.startMs(), Selection.ALL.endMs());
             if (buckets.isEmpty()) {
                 return null;
             }

@@ -1,6 +1,6 @@
 /**
- * The batch half of the time-series pipeline: a Spark program that counts the stored points by day, type and place.
- * Only {@code Rollup} and {@code RollupProgram} use Spark.
+ * The batch half of the time-series pipeline: a Spark program that counts the stored points by day, type and place
+ * ({@code RollupProgram}), and a metric as a table for the programs of users ({@code TimeseriesSource}).
  */
 @NullMarked
 package io.slipway.pipeline.batch;

@@ -107,7 +107,7 @@ class DependencyRulesTest {
             may("universe.spark", FRAMEWORK_SDK),
             may("universe.sparkmanager", ""),
             may("pipeline.timeseries", "runtime"),
-            may("pipeline.batch", "pipeline.timeseries"),
+            may("pipeline.batch", "pipeline.timeseries runtime"),
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http"),
             may("installer", "cli client backups certificates settings http json runtime"),

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 final class ClusterPipelines {
     private static final String GROUP = "SLIPWAY_PACKAGE_GROUP";
+    static final String OWN_NAME = "MARATHON_APP_LABEL_" + GROUP;
     private static final Pattern CASSANDRA = Pattern.compile("Endpoints /?(\\S+) cql");
 
     private final Map<String, String> environment;
@@ -43,7 +44,7 @@ final class ClusterPipelines {
 
     /** The id of the task's own installation; empty for a program that was not installed as a package. */
     static String ownName(Map<String, String> environment) {
-        return environment.getOrDefault("MARATHON_APP_LABEL_" + GROUP, "");
+        return environment.getOrDefault(OWN_NAME, "");
     }
 
     /**
@@ -56,12 +57,7 @@ final class ClusterPipelines {
         if (name.isEmpty()) {
             return List.of();
         }
-        List<Pipeline> all = apps()
-                .valueStream()
-                .collect(Collectors.groupingBy(
-                        app -> app.path("labels").path(GROUP).asText()))
-                .entrySet()
-                .stream()
+        List<Pipeline> all = appsByPipeline().entrySet().stream()
                 .map(group -> pipeline(group.getKey(), group.getValue()))
                 .toList();
         return all.stream()
@@ -70,7 +66,7 @@ final class ClusterPipelines {
                 .toList();
     }
 
-    private static Pipeline pipeline(String name, List<JsonNode> apps) {
+    static Pipeline pipeline(String name, List<JsonNode> apps) {
         boolean chooses = variable(apps, Placement.OWN_NAMES).anyMatch(names -> names.contains(Placement.KEYSPACE));
         return new Pipeline(
                 new Installation(
@@ -88,16 +84,24 @@ final class ClusterPipelines {
                         : variable(apps, "CASSANDRA_KEYSPACE").findFirst());
     }
 
-    private static Stream<String> variable(List<JsonNode> apps, String name) {
+    static Stream<String> variable(List<JsonNode> apps, String name) {
         return apps.stream().map(app -> app.path("env").path(name).asText()).filter(value -> !value.isEmpty());
     }
 
-    private JsonNode apps() {
+    Map<String, List<JsonNode>> appsByPipeline() {
+        return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries", "list the pipelines")
+                .path("apps")
+                .valueStream()
+                .collect(Collectors.groupingBy(
+                        app -> app.path("labels").path(GROUP).asText()));
+    }
+
+    /** @param action what the request is for, in the message of a failure */
+    JsonNode get(String path, String action) {
         String url = environment.getOrDefault("SLIPWAY_URL", "").replaceFirst("/+$", "");
         String token = environment.getOrDefault("SLIPWAY_TOKEN", "");
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create(url + "/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries"))
-                .timeout(Duration.ofSeconds(30));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(url + path)).timeout(Duration.ofSeconds(30));
         if (!token.isBlank()) {
             request.header("Authorization", "token=" + token);
         }
@@ -106,12 +110,12 @@ final class ClusterPipelines {
             if (response.statusCode() != 200) {
                 throw new IOException("status " + response.statusCode());
             }
-            return new ObjectMapper().readTree(response.body()).path("apps");
+            return new ObjectMapper().readTree(response.body());
         } catch (IOException e) {
-            throw new StoreException(StoreException.Kind.RETRY, "cannot list the pipelines at " + url + ": " + e, e);
+            throw new StoreException(StoreException.Kind.RETRY, "cannot " + action + " at " + url + ": " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new StoreException(StoreException.Kind.RETRY, "interrupted while listing the pipelines", e);
+            throw new StoreException(StoreException.Kind.RETRY, "cannot " + action + ": interrupted", e);
         }
     }
 }
