@@ -20,6 +20,9 @@ public record Dependency(String section, JsonNode properties) {
     /** The keyword of an option that gets the path of a secret of that app. */
     static final String KEYWORD = "passedSecret";
 
+    /** The keyword of the option {@code app} if the package also works without that app. */
+    static final String OPTIONAL = "optionalApp";
+
     /** With one of these options the service is outside the cluster. */
     private static final List<String> ELSEWHERE = List.of("servers", "url");
 
@@ -35,6 +38,11 @@ public record Dependency(String section, JsonNode properties) {
 
     public String defaultApp() {
         return properties.path(APP).path("default").asText();
+    }
+
+    /** Whether the package waits for the app. */
+    public boolean isRequired() {
+        return !properties.path(APP).path(OPTIONAL).asBoolean();
     }
 
     public String packageName() {

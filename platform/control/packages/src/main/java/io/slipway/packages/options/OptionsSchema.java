@@ -32,6 +32,7 @@ public final class OptionsSchema {
             .keyword(new NonValidationKeyword(KeptDefaults.KEYWORD))
             .keyword(new NonValidationKeyword(DcosOptions.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.KEYWORD))
+            .keyword(new NonValidationKeyword(Dependency.OPTIONAL))
             .keyword(new NonValidationKeyword(NOTES))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
