@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
@@ -25,11 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real PySpark, which contains Apache's distribution, with the package of its release. */
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 150, guards = "spark")
+@LongTest(
+        seconds = 200,
+        guards = {"spark", "spark-connect"})
 @Needs(Need.PYSPARK)
 class PySparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(15);
-    private static final String PYTHON = System.getenv("HOME") + "/.cache/pyspark-4.1.2/bin/python";
+    static final String PYTHON = System.getenv("HOME") + "/.cache/pyspark-4.1.2/bin/python";
 
     /** Other cluster managers, the shells and the Thrift server, with what only they use. */
     private static final String LEFT_OUT = "spark-(kubernetes|yarn|repl|hive-thriftserver)_.*|(kubernetes|vertx)-.*"
@@ -135,6 +138,39 @@ class PySparkSystemTest {
                         "--jars=" + zip("own.jar", "org/joda/time/LocalDate.class"),
                         script.toString()))
                 .contains("/jars/own.jar!");
+    }
+
+    @Test
+    void aClientOfConnectRunsFunctionsOnTheCluster() throws IOException {
+        Slipway.Outcome installed = Slipway.run(
+                Map.of("SLIPWAY_URL", slipway.url()),
+                LONG,
+                "package",
+                "install",
+                "spark-connect",
+                "--package-version=4.1.2-0.3.0",
+                "--set",
+                "spark.python=" + PYTHON,
+                "--wait");
+        try {
+            assertThat(installed.exitCode()).as(installed.err()).isZero();
+            JsonNode task = slipway.running("spark-connect").get(0);
+            String address =
+                    "sc://" + task.path("host").asText() + ":" + task.at("/ports/0") + "/;authorization=Bearer%20"
+                            + slipway.cli("secret", "get", "spark-connect/password")
+                                    .out()
+                                    .strip();
+            Path script = write("remote.py", """
+    from pyspark.sql import SparkSession, functions
+    spark = SparkSession.builder.getOrCreate()
+    print("square", spark.range(7, 8, 1, 1).select(functions.udf(lambda n: n * n, "long")("id")).first()[0])
+    """);
+            assertThat(Commands.attempt(List.of(PYTHON, script.toString()), "", Map.of("SPARK_REMOTE", address))
+                            .orFail())
+                    .contains("square 49");
+        } finally {
+            slipway.cli("package", "uninstall", "spark-connect");
+        }
     }
 
     @Test

@@ -58,8 +58,9 @@ public enum Need {
             programs("/opt/postgresql-18/bin/pg_upgrade")),
     PROMETHEUS("Prometheus (apt-get install prometheus)", programs("/usr/bin/prometheus", "promtool")),
     PYSPARK(
-            "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",
-            "[ -x \"$HOME/.cache/pyspark-4.1.2/bin/spark-submit\" ]"),
+            "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2"
+                    + " grpcio-status zstandard)",
+            "ls \"$HOME\"/.cache/pyspark-4.1.2/conda-meta/grpcio-status-* >/dev/null 2>&1"),
     RESTIC("restic (apt-get install restic)", programs("restic")),
     RSYSLOG("rsyslog (apt-get install rsyslog)", programs("/usr/sbin/rsyslogd")),
     SHOP_IMAGES(

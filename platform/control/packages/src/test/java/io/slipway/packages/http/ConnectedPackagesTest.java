@@ -105,6 +105,19 @@ class ConnectedPackagesTest {
     }
 
     @Test
+    void anOptionalAppMayBeMissingAndElsePassesItsSecret() {
+        assertThat(install("spark-connect", "bank/early", ""))
+                .contains("waits for /bank/spark")
+                .doesNotContain("waits for /bank/cassandra");
+        install("cassandra", "bank/cassandra", LOGIN);
+        install("spark-connect", "bank/late", "");
+        assertThat(marathon.apps.get("/bank/late").path("secrets").findValuesAsText("source"))
+                .containsExactly("bank/cassandra/password", "bank/late/password");
+        assertThat(update("bank/late", "'spark':{'properties':'spark.authenticate=false'}", false))
+                .contains("without addresses and logins");
+    }
+
+    @Test
     void theHashFollowsThePassword() {
         install("monitoring", "bank/m", LOGIN);
         cosmos.secrets.put("bank/m/password", "another-one\n");

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the Spark service. If a master does not respond, the next one is used. Thread-safe. */
 final class ServiceClient {
+    /** False for a driver that uses the service's own port, which must not learn the driver's login at the cluster. */
+    static final String SEND_LOGIN = "spark.slipway.sendLogin";
+
     /** Longer than the service waits for news. */
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
@@ -46,7 +49,9 @@ final class ServiceClient {
         if (!token.isEmpty()) {
             headers.put("X-Slipway-Spark-Token", token);
         }
-        if (!login.isEmpty() && conf.get("spark.slipway.submission", "").isEmpty()) {
+        if (!login.isEmpty()
+                && conf.getBoolean(
+                        SEND_LOGIN, conf.get("spark.slipway.submission", "").isEmpty())) {
             headers.put("Authorization", "token=" + login);
         }
         return new ServiceClient(direct.isEmpty() ? ServiceAddresses.of(master) : List.of(URI.create(direct)), headers);

@@ -15,4 +15,10 @@ class JavaOptionsTest {
                                 "universe-packages/spark/service/src/main/resources/io/slipway/universe/spark/task/java.options"))
                 .hasContent(String.join("\n", JavaModuleOptions.defaultModuleOptionArray()));
     }
+
+    @Test
+    void soDoesTheConnectServer() {
+        assertThat(Checkout.path("universe-packages/packages/S/spark-connect/1/files/java.options"))
+                .hasContent(String.join("\n", JavaModuleOptions.defaultModuleOptionArray()));
+    }
 }
