@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /** All endpoints of the query program, by path. Thread-safe. */
 final class DataApi implements Endpoint, AutoCloseable {
@@ -30,6 +31,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     private final PrometheusApi prometheus;
     private final RollupsApi rollups;
     private final SinksApi sinks;
+    private final LongSupplier pointsInFuture;
     private final LongAdder received = new LongAdder();
 
     DataApi(
@@ -48,6 +50,7 @@ final class DataApi implements Endpoint, AutoCloseable {
         prometheus = new PrometheusApi(store, clock, maxPoints);
         this.rollups = new RollupsApi(rollups);
         sinks = new SinksApi(reports, clock);
+        pointsInFuture = store::pointsInFuture;
     }
 
     @Override
@@ -75,6 +78,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     Map<String, Object> counters() {
         Map<String, Object> counters = queries.counters();
         counters.computeIfPresent("pointsWritten", (name, count) -> (long) count + received.sum());
+        counters.put("pointsInFuture", pointsInFuture.getAsLong());
         return counters;
     }
 

@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.Placement;
+import io.slipway.pipeline.timeseries.metrics.MetricsApi;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
@@ -31,11 +32,16 @@ public final class QueryProgram {
         WebServer.Address address = WebServer.Address.from(settings, 7180);
         Placement placement = Placement.from(settings, System.getenv());
         int maxPoints = settings.number("MAX_POINTS", 1_000_000, 1, Integer.MAX_VALUE);
+        var api = new AtomicReference<@Nullable DataApi>();
+        var metrics = new MetricsApi(settings, () -> counters(api.get()));
         settings.check();
         var status = new ProgramStatus("query", InstantSource.system());
-        var api = new AtomicReference<@Nullable DataApi>();
+        program.closeAtEnd(metrics.listen(address));
         WebServer web = program.closeAtEnd(WebServer.start(
-                address, status, () -> counters(api.get()), request -> respond(api.get(), request, status)));
+                address,
+                status,
+                () -> counters(api.get()),
+                metrics.before(request -> respond(api.get(), request, status))));
         StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
         PointStore store = storeAddress == null ? null : program.openStore(storeAddress, status);
         if (store != null) {

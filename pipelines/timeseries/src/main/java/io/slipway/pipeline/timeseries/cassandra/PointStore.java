@@ -22,9 +22,11 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.sinks.SinkReports;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -47,6 +49,7 @@ public final class PointStore implements Store, AutoCloseable {
     private final CqlSession session;
     private final RollupStore rollups;
     private final SinkReports sinkReports;
+    private final FuturePoints future = new FuturePoints(InstantSource.system());
     private final Index index;
     private final MetricTable metrics;
     private final SupersededPoints superseded;
@@ -136,6 +139,16 @@ public final class PointStore implements Store, AutoCloseable {
         return new InstallationTable(session, keyspace);
     }
 
+    /** Warnings and closed letters, over the same connection. */
+    public WatchTables watchTables() {
+        return new WatchTables(session, keyspace);
+    }
+
+    @Override
+    public long pointsInFuture() {
+        return future.count();
+    }
+
     /** The reports of sinks, over the same connection. */
     public SinkReports sinkReports() {
         return sinkReports;
@@ -143,7 +156,7 @@ public final class PointStore implements Store, AutoCloseable {
 
     @Override
     public CompletionStage<Void> write(List<StoredPoint> points) {
-        return write(pointTable, points);
+        return write(pointTable, points).thenRun(() -> future.note(points));
     }
 
     @Override

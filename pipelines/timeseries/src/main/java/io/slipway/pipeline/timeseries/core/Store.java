@@ -75,6 +75,11 @@ public interface Store {
     /** The buckets between two times in which {@code metric} has points, the earliest first. */
     List<Bucket> buckets(String metric, long startMs, long endMs);
 
+    /** How many of the points that this process has written were far in the future. */
+    default long pointsInFuture() {
+        return 0;
+    }
+
     /** Names of all metrics, sorted. */
     List<String> metricNames();
 

@@ -364,6 +364,7 @@ public final class Sink {
             LOG.info("dead letter {}: {}", origin, reason);
         }
         var letter = KafkaMessages.deadLetter(plan.topics(), status.program(), origin, reason, message.value());
+        KafkaMessages.setVersion(letter.headers(), message.timestamp() * 1000);
         var pending = new PendingLetter(message, chunk);
         letters.send(letter, (metadata, error) -> completed.add(new Completed(null, pending, error)));
     }
