@@ -9,6 +9,7 @@ import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.installations.Registration;
 import io.slipway.pipeline.timeseries.kafka.TopicAddress;
 import io.slipway.pipeline.timeseries.kafka.Topics;
+import io.slipway.pipeline.timeseries.metrics.MetricsApi;
 import io.slipway.pipeline.timeseries.retention.Expiry;
 import io.slipway.pipeline.timeseries.retention.RetentionRules;
 import io.slipway.pipeline.timeseries.retention.SharedRetention;
@@ -18,6 +19,7 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.watch.TopicWatch;
 import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,14 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The program that creates the keyspace and its tables. It keeps running afterwards to report its status, and removes
- * points that are older than their retention.
+ * The program that creates the keyspace and its tables. It keeps running afterwards to report its status, watches
+ * the topic, and removes points that are older than their retention.
  */
 public final class SchemaProgram {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaProgram.class);
@@ -44,21 +48,29 @@ public final class SchemaProgram {
 
     private final Program program;
     private final ProgramStatus status = new ProgramStatus("schema", InstantSource.system());
+    private final Placement placement;
+    private final TopicWatch watch;
     private final Registration registration;
     private final RetentionRules rules;
     private final List<String> alsoFor;
     private volatile StoreAddress store;
     private volatile Migrator.@Nullable Outcome outcome;
-    private volatile List<String> warnings = List.of();
+    private volatile List<String> retentionWarnings = List.of();
+
+    /** Each returns its present warnings without waiting. */
+    private final List<Supplier<List<String>>> warningSources = new CopyOnWriteArrayList<>();
 
     private SchemaProgram(Program program, Settings settings) {
         this.program = program;
-        Placement placement = Placement.from(settings, System.getenv());
+        placement = Placement.from(settings, System.getenv());
         store = placement.given();
         rules = RetentionRules.from(settings);
         alsoFor = settings.list("RETENTION_ALSO_FOR");
         registration = new Registration(
                 placement, Set.copyOf(settings.list("KAFKA_TOPIC")), settings.text("RETENTION", ""), System.getenv());
+        watch = new TopicWatch(settings, placement.name(), System.getenv(), InstantSource.system());
+        warningSources.add(watch::warnings);
+        warningSources.add(() -> retentionWarnings);
     }
 
     public static void main(String[] arguments) {
@@ -70,12 +82,15 @@ public final class SchemaProgram {
         WebServer.Address address = WebServer.Address.from(settings, 7181);
         int questionsPort = settings.number("PORT_HEALTH", address.port(), 0, 65535);
         int replicas = settings.number("CASSANDRA_REPLICATION", 1, 1, 100);
+        var metrics = new MetricsApi(settings, this::counters);
         settings.check();
+        program.closeAtEnd(metrics.listen(address));
 
         IntStream.of(address.port(), questionsPort)
                 .distinct()
                 .mapToObj(port -> new WebServer.Address(address.host(), port, address.names(), address.password()))
-                .forEach(each -> program.closeAtEnd(WebServer.start(each, status, this::counters, this::respond)));
+                .forEach(each -> program.closeAtEnd(
+                        WebServer.start(each, status, this::counters, metrics.before(this::respond))));
         StoreAddress chosen =
                 program.retry(() -> registration.choose(() -> topicWasRead(settings)), StoreException.class, status);
         if (chosen == null) {
@@ -88,7 +103,7 @@ public final class SchemaProgram {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
             outcome = done;
             status.done();
-            expire();
+            maintain();
             program.awaitStop();
         }
     }
@@ -111,13 +126,13 @@ public final class SchemaProgram {
             return Response.error(404, "unknown path " + request.path());
         }
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        warnings.forEach(report.putArray("warnings")::add);
+        warningSources.stream().flatMap(source -> source.get().stream()).forEach(report.putArray("warnings")::add);
         return Response.json(200, Map.of("yes", true, "reason", report.toString()));
     }
 
-    /** Applies the retention until the program is stopped. Returns at once if there is none. */
-    private void expire() {
-        if (rules.rules().isEmpty()) {
+    /** The lasting work on the keyspace. */
+    private void maintain() {
+        if (rules.rules().isEmpty() && !watch.isPossible()) {
             return;
         }
         PointStore points = program.retry(() -> PointStore.open(store), StoreException.class, status);
@@ -126,6 +141,14 @@ public final class SchemaProgram {
         }
         status.done();
         program.closeAtEnd(points);
+        program.closeAtEnd(watch.start(points.watchTables(), () -> placement.group(store)));
+        if (!rules.rules().isEmpty()) {
+            expire(points);
+        }
+    }
+
+    /** Applies the retention until the program is stopped. */
+    private void expire(PointStore points) {
         long dueMs = 0;
         while (!program.isStopping()) {
             try {
@@ -151,10 +174,10 @@ public final class SchemaProgram {
         var shared = new SharedRetention(rules, registration.others(store, points), alsoFor);
         List<String> found =
                 shared.warning(store.keyspace(), points.metricNames()).stream().toList();
-        if (!found.equals(warnings)) {
+        if (!found.equals(retentionWarnings)) {
             found.forEach(LOG::warn);
         }
-        warnings = found;
+        retentionWarnings = found;
         return shared;
     }
 
@@ -191,6 +214,7 @@ public final class SchemaProgram {
         counters.put("migrationsRun", outcome == null ? 0 : outcome.run());
         counters.put("schemaVersion", outcome == null ? null : outcome.version());
         counters.put("done", outcome != null);
+        counters.putAll(watch.counters());
         return counters;
     }
 }

@@ -9,6 +9,8 @@ import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
 import io.slipway.pipeline.timeseries.kafka.Sink;
 import io.slipway.pipeline.timeseries.kafka.TopicAddress;
 import io.slipway.pipeline.timeseries.kafka.Topics;
+import io.slipway.pipeline.timeseries.letters.LettersApi;
+import io.slipway.pipeline.timeseries.metrics.MetricsApi;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
@@ -22,7 +24,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The program that writes points from the topic to Cassandra. */
@@ -32,26 +33,32 @@ public final class SinkProgram {
     /** A busy broker is not reported as a problem. */
     private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(8);
 
+    private final ProgramStatus status = new ProgramStatus("sink", InstantSource.system());
+    private volatile @Nullable Running running;
+
+    /** What exists once Kafka and Cassandra have answered. */
+    private record Running(Sink sink, Topics topics, PointStore store, LettersApi letters) {}
+
     private SinkProgram() {}
 
     public static void main(String[] arguments) {
-        Program.main("sink", program -> run(program, new Settings(arguments, System.getenv())));
+        Program.main("sink", program -> new SinkProgram().run(program, new Settings(arguments, System.getenv())));
     }
 
-    private static void run(Program program, Settings settings) throws Exception {
+    private void run(Program program, Settings settings) throws Exception {
         WebServer.Address address = WebServer.Address.from(settings, 7183);
         TopicAddress topicAddress = TopicAddress.from(settings);
         Placement placement = Placement.from(settings, System.getenv());
         String givenGroup = settings.text("KAFKA_GROUP", "");
         int batchRows = settings.number("BATCH_ROWS", 100, 1, 10_000);
         int maxInFlight = settings.number("MAX_IN_FLIGHT", 128, 1, 10_000);
-        MessageMapper mapper = mapper(settings);
+        MessageMapper mapper = mapper(settings, topicAddress);
+        var metrics = new MetricsApi(settings, this::counters);
         settings.check();
-        var status = new ProgramStatus("sink", InstantSource.system());
-        var sink = new AtomicReference<@Nullable Sink>();
-        var admin = new AtomicReference<@Nullable Topics>();
+
+        program.closeAtEnd(metrics.listen(address));
         program.closeAtEnd(WebServer.start(
-                address, status, () -> counters(sink.get(), admin.get()), request -> respond(request, topicAddress)));
+                address, status, this::countersWithLag, metrics.before(request -> respond(request, topicAddress))));
         // Before the topics are created, which would look like those of an earlier installation.
         StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
         if (storeAddress == null) {
@@ -61,7 +68,7 @@ public final class SinkProgram {
         if (topics == null) {
             return;
         }
-        admin.set(program.closeAtEnd(topics));
+        program.closeAtEnd(topics);
         PointStore store = program.openStore(storeAddress, status);
         String group = givenGroup.isEmpty()
                 ? program.retry(() -> placement.group(storeAddress), StoreException.class, status)
@@ -77,7 +84,8 @@ public final class SinkProgram {
                 Runtime.getRuntime().maxMemory() / 4,
                 mapper);
         var started = new Sink(plan, program.closeAtEnd(store), InstantSource.system(), status);
-        sink.set(started);
+        var letters = new LettersApi(topicAddress, store, store.watchTables(), mapper(settings, topicAddress));
+        running = new Running(started, topics, store, letters);
         program.onStop(started::stop);
         status.running();
         program.closeAtEnd(new SinkReporter(
@@ -92,10 +100,10 @@ public final class SinkProgram {
     }
 
     /** How the messages of the topic become points; null if they are points. */
-    private static @Nullable MessageMapper mapper(Settings settings) {
+    private static @Nullable MessageMapper mapper(Settings settings, TopicAddress topics) {
         String mapping = settings.text("MAPPING", "");
         try {
-            return mapping.isEmpty() ? null : new MessageMapper(Options.parse(mapping));
+            return mapping.isEmpty() ? null : new MessageMapper(Options.parse(mapping), topics.topic());
         } catch (TableException e) {
             settings.problem(
                     "MAPPING",
@@ -106,20 +114,23 @@ public final class SinkProgram {
         }
     }
 
-    private static Response respond(Request request, TopicAddress topics) {
+    private Response respond(Request request, TopicAddress topics) {
+        if (LettersApi.PATHS.contains(request.path())) {
+            Running now = running;
+            return now == null
+                    ? Response.error(503, "the sink is " + status.unhealthy())
+                    : now.letters().respond(request);
+        }
         if (!request.path().equals("/dead-letters")) {
             return Response.error(404, "unknown path " + request.path());
         }
         if (!request.method().equals("GET")) {
             return Response.error(405, "method " + request.method() + " is not supported here, expected GET");
         }
-        String last = request.query().getOrDefault("last", "20");
-        if (!last.matches("[1-9][0-9]{0,3}") || Integer.parseInt(last) > DeadLetters.MAX_LETTERS) {
-            return Response.error(
-                    400, "last is '" + last + "', expected a number from 1 to " + DeadLetters.MAX_LETTERS);
-        }
         try {
-            return Response.json(200, Map.of("deadLetters", DeadLetters.newest(topics, Integer.parseInt(last))));
+            return Response.json(200, Map.of("deadLetters", DeadLetters.newest(topics, LettersApi.last(request))));
+        } catch (IllegalArgumentException e) {
+            return Response.error(400, String.valueOf(e.getMessage()));
         } catch (KafkaUnavailableException e) {
             return Response.error(503, String.valueOf(e.getMessage()));
         }
@@ -136,13 +147,23 @@ public final class SinkProgram {
         }
     }
 
-    private static Map<String, Object> counters(@Nullable Sink sink, @Nullable Topics topics) {
-        if (sink == null || topics == null) {
-            return Map.of();
+    private Map<String, Object> counters() {
+        Running now = running;
+        var counters = new LinkedHashMap<String, Object>();
+        if (now != null) {
+            counters.putAll(now.sink().counters());
+            counters.put("pointsInFuture", now.store().pointsInFuture());
+            counters.put("group", now.sink().group());
         }
-        var counters = new LinkedHashMap<>(sink.counters());
-        counters.put("group", sink.group());
-        counters.put("lag", topics.lag(sink.group(), LAG_TIMEOUT));
+        return counters;
+    }
+
+    private Map<String, Object> countersWithLag() {
+        Running now = running;
+        Map<String, Object> counters = counters();
+        if (now != null) {
+            counters.put("lag", now.topics().lag(now.sink().group(), LAG_TIMEOUT));
+        }
         return counters;
     }
 }

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class SinkReportStore implements SinkReports {
     private final CqlSession session;
     private final String table;
+    private final WatchTables watch;
 
     SinkReportStore(CqlSession session, String keyspace) {
         this.session = session;
         table = keyspace + ".sink_reports";
+        watch = new WatchTables(session, keyspace);
     }
 
     @Override
@@ -45,6 +47,11 @@ final class SinkReportStore implements SinkReports {
                     row.getString(2)));
         }
         return reports;
+    }
+
+    @Override
+    public List<String> warnings() {
+        return watch.warnings();
     }
 
     private Iterable<Row> execute(String query, @Nullable Object... values) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The installed pipelines, as far as the cluster shows them to this task. Programs older than 0.3.0 run on after
  * an upgrade, and do not record themselves in their keyspace. Thread-safe.
  */
-final class ClusterPipelines {
+public final class ClusterPipelines {
     private static final String GROUP = "SLIPWAY_PACKAGE_GROUP";
     private static final Pattern CASSANDRA = Pattern.compile("Endpoints /?(\\S+) cql");
 
@@ -37,7 +37,7 @@ final class ClusterPipelines {
      */
     record Pipeline(Installation installation, String cassandra, Optional<String> keyspace) {}
 
-    ClusterPipelines(Map<String, String> environment) {
+    public ClusterPipelines(Map<String, String> environment) {
         this.environment = environment;
     }
 
@@ -92,12 +92,39 @@ final class ClusterPipelines {
         return apps.stream().map(app -> app.path("env").path(name).asText()).filter(value -> !value.isEmpty());
     }
 
+    /**
+     * The present addresses of the brokers of a Kafka, separated by commas.
+     *
+     * @throws StoreException if the cluster does not answer
+     * @throws IllegalStateException if it has no task
+     */
+    public String brokers(String kafka) {
+        JsonNode app = get("/v2/apps/" + kafka.replaceFirst("^/", ""), "find the app " + kafka)
+                .path("app");
+        int port = app.path("portDefinitions")
+                .valueStream()
+                .map(one -> one.path("name").asText())
+                .toList()
+                .indexOf("broker");
+        return app.path("tasks")
+                .valueStream()
+                .filter(task -> task.path("ports").has(port))
+                .map(task -> task.path("host").asText() + ":"
+                        + task.path("ports").path(port).asText())
+                .reduce((some, next) -> some + "," + next)
+                .orElseThrow(() -> new IllegalStateException("no task of " + kafka + " has a port named broker"));
+    }
+
     private JsonNode apps() {
+        return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries", "list the pipelines")
+                .path("apps");
+    }
+
+    private JsonNode get(String path, String purpose) {
         String url = environment.getOrDefault("SLIPWAY_URL", "").replaceFirst("/+$", "");
         String token = environment.getOrDefault("SLIPWAY_TOKEN", "");
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create(url + "/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries"))
-                .timeout(Duration.ofSeconds(30));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(url + path)).timeout(Duration.ofSeconds(30));
         if (!token.isBlank()) {
             request.header("Authorization", "token=" + token);
         }
@@ -106,12 +133,12 @@ final class ClusterPipelines {
             if (response.statusCode() != 200) {
                 throw new IOException("status " + response.statusCode());
             }
-            return new ObjectMapper().readTree(response.body()).path("apps");
+            return new ObjectMapper().readTree(response.body());
         } catch (IOException e) {
-            throw new StoreException(StoreException.Kind.RETRY, "cannot list the pipelines at " + url + ": " + e, e);
+            throw new StoreException(StoreException.Kind.RETRY, "cannot " + purpose + " at " + url + ": " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new StoreException(StoreException.Kind.RETRY, "interrupted while listing the pipelines", e);
+            throw new StoreException(StoreException.Kind.RETRY, "interrupted while trying to " + purpose, e);
         }
     }
 }

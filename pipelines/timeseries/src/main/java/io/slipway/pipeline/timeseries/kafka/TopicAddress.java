@@ -36,11 +36,20 @@ public record TopicAddress(
         String servers = settings.addresses("KAFKA_BOOTSTRAP_SERVERS").stream()
                 .map(TopicAddress::text)
                 .collect(Collectors.joining(","));
+        return from(settings, servers);
+    }
+
+    /** The same for a program that finds the brokers itself. */
+    public static TopicAddress from(Settings settings, String servers) {
         String topic = name(settings, "KAFKA_TOPIC", "timeseries-points");
+        String deadLetters = name(settings, "KAFKA_DEAD_LETTER_TOPIC", topic + "-dead-letters");
+        if (deadLetters.equals(topic)) {
+            settings.problem("KAFKA_DEAD_LETTER_TOPIC", topic, "another topic than the one that the sink reads");
+        }
         return new TopicAddress(
                 servers,
                 topic,
-                name(settings, "KAFKA_DEAD_LETTER_TOPIC", topic + "-dead-letters"),
+                deadLetters,
                 settings.number("KAFKA_PARTITIONS", 4, 1, 10_000),
                 settings.number("KAFKA_REPLICATION", 0, 0, 100),
                 client(settings));
@@ -79,6 +88,11 @@ public record TopicAddress(
                             + password.replace("\\", "\\\\").replace("\"", "\\\"") + "\";");
         }
         return client;
+    }
+
+    /** The same topics at other brokers. */
+    public TopicAddress at(String brokers) {
+        return new TopicAddress(brokers, topic, deadLetters, partitions, replicas, client);
     }
 
     /** Settings for a new client, which can be changed. */

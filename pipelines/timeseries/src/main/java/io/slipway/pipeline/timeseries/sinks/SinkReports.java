@@ -12,4 +12,9 @@ public interface SinkReports {
 
     /** The last reports of all topics. */
     List<SinkReport> latest();
+
+    /** What was found about the sinks from outside, such as a backlog, in sentences. */
+    default List<String> warnings() {
+        return List.of();
+    }
 }

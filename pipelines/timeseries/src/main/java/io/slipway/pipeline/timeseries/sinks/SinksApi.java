@@ -6,9 +6,11 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** {@code GET} {@value #PATH}: what is wrong with the sinks. Thread-safe. */
 public final class SinksApi implements Endpoint {
@@ -34,7 +36,8 @@ public final class SinksApi implements Endpoint {
                     .map(report -> report.trouble(now))
                     .flatMap(Optional::stream)
                     .sorted()
-                    .toList();
+                    .collect(Collectors.toCollection(ArrayList::new));
+            problems.addAll(reports.warnings());
             return Response.json(200, Map.of("problems", problems));
         } catch (StoreException e) {
             return Response.error(e.status(), String.valueOf(e.getMessage()));

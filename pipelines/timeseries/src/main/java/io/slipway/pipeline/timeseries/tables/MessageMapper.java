@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +23,22 @@ public final class MessageMapper {
     private final RowMapper rows;
     private final List<String> columns;
 
-    /** @throws TableException if an option is missing */
-    public MessageMapper(Options options) {
-        Mapping mapping = mapping(options);
+    /**
+     * @param topic the value of the tag {@code topic}, which a message gets if it has no other
+     * @throws TableException if an option is missing
+     */
+    public MessageMapper(Options options, String topic) {
+        Mapping mapping = mapping(options, Tags.of(Map.of("topic", topic)));
         columns = mapping.columns();
         rows = new RowMapper(mapping);
     }
 
     /** The mapping of options that leave nothing to detect. */
     static Mapping mapping(Options options) {
+        return mapping(options, Tags.NONE);
+    }
+
+    private static Mapping mapping(Options options, Tags spareTags) {
         List<String> problems = new ArrayList<>();
         for (String name : List.of(Options.TIME, Options.TIME_FORMAT, Options.VALUE)) {
             if (options.text(name) == null) {
@@ -61,7 +69,7 @@ public final class MessageMapper {
                         .map(tag -> TagColumn.parse(tag, List.of()))
                         .toList(),
                 options.addedTags,
-                Tags.NONE,
+                spareTags,
                 metric == null ? "" : metric,
                 metricColumn == null
                         ? null

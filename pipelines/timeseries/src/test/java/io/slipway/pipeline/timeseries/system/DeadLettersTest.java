@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
+import io.slipway.pipeline.timeseries.testing.HttpJson;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
@@ -17,6 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 100)
 class DeadLettersTest {
     @TempDir
     private Path folder;
@@ -80,6 +84,74 @@ class DeadLettersTest {
                     .anyMatch(letter -> "{\"name\":\"x\"}".equals(letter.value())
                             && header(letter, "reason").contains("timestamp is missing"));
         }
+    }
+
+    @Test
+    void lettersAreAProblemUntilTheyAreReplayedOrDismissed(Servers servers) {
+        String kafka = servers.kafka().address();
+        String mapping = "--time at --time-format epoch-ms --tags city --metric orders --value ";
+        try (Pipeline pipeline = new Pipeline(
+                        folder, "replayed", kafka, servers.cassandra().address())
+                .with("MAPPING", mapping + "total")
+                .with("KAFKA_PARTITIONS", "1")
+                .with("MAX_LAG_SECONDS", "1")) {
+            ProgramProcess schema = pipeline.start("SchemaProgram").awaitHealthy();
+            ProgramProcess query = pipeline.start("QueryProgram");
+            try (ProgramProcess first = pipeline.start("SinkProgram").awaitHealthy()) {
+                produce(kafka, pipeline.topic(), renamedOrders());
+                Pipeline.awaitCaughtUp(first);
+                assertThat(first.status().path("pointsInFuture").asInt()).isEqualTo(1);
+            }
+            produce(kafka, pipeline.topic(), new ArrayList<>());
+            query.await(
+                    "both problems",
+                    Pipeline.LONG,
+                    () -> query.http()
+                            .get("/api/v1/sinks")
+                            .toString()
+                            .matches(".*1 waiting message, and no sink.*2501 dead letters.*"));
+            assertThat(schema.http().get("/questions/show-warnings").toString()).contains("2501 dead letters");
+
+            ProgramProcess sink = pipeline.with("MAPPING", mapping + "amount")
+                    .start("SinkProgram")
+                    .awaitHealthy();
+            Pipeline.awaitCaughtUp(sink);
+            replayAndDismiss(sink.http());
+
+            assertThat(Pipeline.counts(query, "orders", "city")).isEqualTo(Map.of("Oslo", 2500L));
+            assertThat(sink.status().path("messagesRead").asInt())
+                    .as("the topic has got nothing")
+                    .isEqualTo(1);
+            query.await(
+                    "their end",
+                    Pipeline.LONG,
+                    () -> query.http().get("/api/v1/sinks").toString().equals("{\"problems\":[]}"));
+        }
+    }
+
+    /** More than one request replays; then a correction of the first, and a point in 2099. */
+    private static List<byte[]> renamedOrders() {
+        return Stream.concat(
+                        IntStream.rangeClosed(1, 2500).mapToObj(at -> "\"amount\":1,\"at\":" + at),
+                        Stream.of("\"total\":2,\"at\":1", "\"total\":2,\"at\":4070908800000"))
+                .map(fields -> ("{\"city\":\"Oslo\"," + fields + "}").getBytes(StandardCharsets.UTF_8))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static void replayAndDismiss(HttpJson sink) {
+        String until = "?until=" + sink.get("/dead-letters/open").path("until").asText();
+        assertThat(sink.post("/dead-letters/replay" + until, "").toString())
+                .isEqualTo("{\"stored\":1999,\"failed\":0,\"conflicts\":1,\"left\":502}");
+        assertThat(sink.post("/dead-letters/replay" + until, "").toString())
+                .isEqualTo("{\"stored\":500,\"failed\":2,\"conflicts\":0,\"left\":0}");
+        assertThat(sink.post("/dead-letters/dismiss" + until, "").toString()).isEqualTo("{\"dismissed\":0}");
+        assertThat(sink.post("/dead-letters/dismiss", "").toString()).contains("list the letters again");
+
+        JsonNode open = sink.get("/dead-letters/open");
+        assertThat(open.findValuesAsText("reason")).hasSize(3).anyMatch(reason -> reason.contains("the value 2"));
+        assertThat(sink.post("/dead-letters/dismiss?until=" + open.path("until").asText(), "")
+                        .toString())
+                .isEqualTo("{\"dismissed\":3}");
     }
 
     private static List<byte[]> poison() {

@@ -15,7 +15,7 @@ class MessageMapperTest {
             "--time at --time-format epoch-s --value kw,volt --tags place.city --metric 'my power'";
 
     private static List<String> points(String options, String message) {
-        return new MessageMapper(Options.parse(options))
+        return new MessageMapper(Options.parse(options), "sensors")
                 .points(message.getBytes(StandardCharsets.UTF_8)).stream()
                         .map(point -> point.metric() + "{" + point.tags() + "} " + Instant.ofEpochMilli(point.atMs())
                                 + " " + point.value())
@@ -32,6 +32,12 @@ class MessageMapperTest {
                         "my power.kw{place.city=K\u00f6ln} 2024-03-05T14:30:00Z 1.5",
                         "my power.volt{place.city=K\u00f6ln} 2024-03-05T14:30:00Z 230");
         assertThat(points(OPTIONS, message.replace("1.5", "null"))).hasSize(1);
+    }
+
+    @Test
+    void aMessageWithoutTagsGetsItsTopic() {
+        assertThat(points(OPTIONS, "{\"at\":0,\"place\":{\"city\":null},\"kw\":1}"))
+                .containsExactly("my power.kw{topic=sensors} 1970-01-01T00:00:00Z 1");
     }
 
     @Test
@@ -58,7 +64,7 @@ class MessageMapperTest {
                 "--colour red                       | unknown option 'colour'"
             })
     void explainsWhatIsWrongWithOptions(String options, String problem) {
-        assertThatThrownBy(() -> new MessageMapper(Options.parse(options)))
+        assertThatThrownBy(() -> new MessageMapper(Options.parse(options), "sensors"))
                 .isInstanceOfSatisfying(
                         TableException.class,
                         e -> assertThat(String.join("; ", e.problems())).contains(problem));

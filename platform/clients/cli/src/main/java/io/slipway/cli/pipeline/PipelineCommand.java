@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
             PipelineUnload.class,
             PipelineExport.class,
             PipelineDelete.class,
-            PipelineLayout.class
+            PipelineLayout.class,
+            PipelineLetters.class
         })
 public final class PipelineCommand {}

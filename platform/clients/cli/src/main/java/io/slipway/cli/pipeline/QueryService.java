@@ -48,8 +48,18 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
      * @throws CommandException if there is none that runs
      */
     static QueryService find(Context context, SlipwayClient client, String cluster, String service) {
+        return find(context, client, cluster, service, "query");
+    }
+
+    /** The same for a sink. All sinks answer alike, so the masters may choose one. */
+    static QueryService findSink(Context context, SlipwayClient client, String cluster, String service) {
+        return find(context, client, cluster, service, "sink");
+    }
+
+    private static QueryService find(
+            Context context, SlipwayClient client, String cluster, String service, String program) {
         String group = service.startsWith("/") ? service : "/" + service;
-        App app = client.apps().find(group + "/query").orElseThrow(() -> missing(client, group));
+        App app = client.apps().find(group + "/" + program).orElseThrow(() -> missing(client, group));
         Task task = app.tasks().stream()
                 .filter(one -> one.running() && !one.ports().isEmpty())
                 .findFirst()
@@ -57,7 +67,7 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
                         "no task of " + app.id() + " is running; 'slipway app status " + app.id() + "' shows why."));
         Optional<String> store =
                 STORE.matcher(app.command()).results().findFirst().map(found -> "/" + found.group(1));
-        Optional<String> path = app.servicePath().filter(known -> app.instances() == 1);
+        Optional<String> path = app.servicePath().filter(known -> app.instances() == 1 || program.equals("sink"));
         if (path.isPresent()) {
             String prefix = path.get().replaceFirst("/+$", "");
             String master = ApiCommand.uri(cluster).toString().replaceFirst("/+$", "");
