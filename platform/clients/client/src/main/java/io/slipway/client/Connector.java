@@ -2,6 +2,7 @@ package io.slipway.client;
 
 import io.slipway.client.json.Json;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,15 @@ public record Connector(Json json) {
     /** Whether it or one of its tasks has failed, even if that tries again. */
     public boolean hasFailed() {
         return failed().findAny().isPresent();
+    }
+
+    /** Why it makes no progress although it has not failed; empty if it does. */
+    public Optional<String> stall() {
+        return hasFailed()
+                ? Optional.empty()
+                : json.get("tasks").items().stream()
+                        .flatMap(task -> task.get("stalled").text().stream())
+                        .findFirst();
     }
 
     /** The messages in the stack traces of what has failed, without the frames. */

@@ -55,7 +55,8 @@ public final class RestGuard implements ConnectRestExtension, ContainerRequestFi
         // It comes after this guard, so that no stranger's request is read.
         context.configurable().register(new HeartbeatDefaults(worker.group()), Priorities.USER + 1);
         WorkerProbe probe = WorkerProbe.of(worker, proof);
-        context.configurable().register(new StatusResource(probe, new RetryLog(Path.of(""), Clock.system())));
+        StallWatch stalls = StallWatch.start(probe, System.getenv(), Clock.system());
+        context.configurable().register(new StatusResource(probe, stalls, new RetryLog(Path.of(""), Clock.system())));
     }
 
     @Override

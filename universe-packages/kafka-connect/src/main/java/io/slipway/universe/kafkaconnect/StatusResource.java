@@ -7,14 +7,16 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.io.IOException;
 
-/** Adds the tasks that keep failing to Connect's REST API. Thread-safe. */
+/** Adds the tasks that keep failing or are stalled to Connect's REST API. Thread-safe. */
 @Path("slipway")
 @Produces("application/json")
 public final class StatusResource {
     private final WorkerProbe probe;
     private final RetryLog log;
+    private final StallWatch stalls;
 
-    StatusResource(WorkerProbe probe, RetryLog log) {
+    StatusResource(WorkerProbe probe, StallWatch stalls, RetryLog log) {
+        this.stalls = stalls;
         this.probe = probe;
         this.log = log;
     }
@@ -24,6 +26,13 @@ public final class StatusResource {
     @Path("retries")
     public String retries() throws IOException {
         return log.read().toString();
+    }
+
+    /** The stalled tasks of this worker. */
+    @GET
+    @Path("stalls")
+    public String stalls() {
+        return stalls.reasons().toString();
     }
 
     /** The status of all connectors. */

@@ -52,9 +52,9 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
     /** Without the causes, which can quote records: everybody can ask for this report. */
     String warnings(String service) {
         List<String> warnings = connectors().stream()
-                .filter(Connector::hasFailed)
-                .map(one -> "the connector " + one.name() + " has failed; 'slipway service " + service
-                        + " connector list' says why")
+                .filter(one -> one.hasFailed() || one.stall().isPresent())
+                .map(one -> "the connector " + one.name() + (one.hasFailed() ? " has failed" : " is stalled")
+                        + "; 'slipway service " + service + " connector list' says why")
                 .toList();
         return Json.object().with("warnings", Json.texts(warnings)).toString();
     }
@@ -62,17 +62,17 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
     /** All, by name. A task in the {@link RetryLog} of its worker has the state {@code RETRYING}. */
     List<Connector> connectors() {
         Map<String, Json> retries = new HashMap<>();
+        Map<String, Json> stalls = new HashMap<>();
         List<Connector> all = new ArrayList<>();
         new TreeMap<>(get(own, "/connectors?expand=status", OWN_SECONDS).fields()).forEach((name, connector) -> {
             List<Json> tasks = new ArrayList<>();
             for (Json task : connector.at("status", "tasks").items()) {
-                Json trace = task.get("state").text("").equals("RUNNING")
-                        ? retries.computeIfAbsent(task.get("worker_id").text(""), this::retries)
-                                .get(RetryLog.task(name, task.get("id").number(0)))
-                        : Json.MISSING;
+                Json trace = entry(retries, "/slipway/retries", name, task);
+                Json stall = entry(stalls, "/slipway/stalls", name, task);
+                Json marked = stall.isMissing() ? task : task.with("stalled", stall);
                 tasks.add(
                         trace.isMissing()
-                                ? task
+                                ? marked
                                 : task.with("state", "RETRYING").with("trace", trace));
             }
             all.add(new Connector(connector.get("status").with("tasks", Json.array(tasks))));
@@ -80,9 +80,17 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
         return all;
     }
 
-    private Json retries(String worker) {
+    /** What the worker of a running task reports about it. Each worker is asked once, and kept in {@code reports}. */
+    private Json entry(Map<String, Json> reports, String path, String connector, Json task) {
+        return task.get("state").text("").equals("RUNNING")
+                ? reports.computeIfAbsent(task.get("worker_id").text(""), worker -> report(worker, path))
+                        .get(RetryLog.task(connector, task.get("id").number(0)))
+                : Json.MISSING;
+    }
+
+    private Json report(String worker, String path) {
         try {
-            return get(URI.create("http://" + worker), "/slipway/retries", OTHER_SECONDS);
+            return get(URI.create("http://" + worker), path, OTHER_SECONDS);
         } catch (IllegalStateException e) {
             return Json.MISSING; // the worker is gone, and its tasks are about to move
         }

@@ -99,5 +99,12 @@ abstract class ConnectorCall extends PartCall {
                 .filter(Connector::hasFailed)
                 .flatMap(one -> ("Warning: " + failure(one)).lines())
                 .forEach(terminal()::note);
+        for (Connector one : connectors) {
+            one.stall()
+                    .ifPresent(why -> terminal()
+                            .note("Warning: the connector " + one.name() + " is stalled: " + why
+                                    + ". See 'slipway app log " + name() + "', or run '" + command("restart ")
+                                    + one.name() + "'."));
+        }
     }
 }
