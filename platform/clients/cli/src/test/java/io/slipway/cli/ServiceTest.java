@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -237,6 +238,23 @@ class ServiceTest {
         assertThat(CommandRun.of(door, "service", "kafka", "user", "create", "b/b")
                         .exitCode())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void resetsNoGroupThatIsActiveOrWithoutConsent() {
+        Function<String, CommandRun> reset =
+                words -> CommandRun.of(door, ("service kafka group reset bill --to " + words).split(" "));
+        door.on(
+                "GET " + BASE + "show/group-reset",
+                http -> HttpResponse.json(
+                        200,
+                        "{\"partitions\":[{\"newOffset\":77}],\"members\":"
+                                + (http.query().first("to").orElseThrow().equals("latest") ? 2 : 0) + "}"));
+        assertThat(reset.apply("latest --yes").err()).contains("is active, with 2 members");
+        assertThat(reset.apply("latest --dry-run").out()).contains("77");
+        assertThat(reset.apply("-5").err()).contains("nothing was reset");
+        assertThat(reset.apply("yesterday").err()).contains("expected earliest");
+        assertThat(door.asked).noneMatch(request -> request.path().contains("/plans/"));
     }
 
     @Test

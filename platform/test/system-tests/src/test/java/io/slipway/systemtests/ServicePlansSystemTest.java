@@ -148,6 +148,7 @@ class ServicePlansSystemTest {
         run("service", "kafka", "replace", "kafka-2", "--yes", "--wait");
         assertThat(voters()).isEqualTo("dynamic [0, 1, 2]");
         consumersFollowTheirLag();
+        resetsTheirGroup();
         run("package", "uninstall", "kafka", "--wipe");
     }
 
@@ -185,6 +186,11 @@ class ServicePlansSystemTest {
         assertThat(slipway.get("/system/events?kind=autoscale-changed").body())
                 .contains("lag 70 in all", "only 2 partitions");
         assertThat(slipway.send("DELETE", "/v2/apps/bill", "").statusCode()).isEqualTo(200);
+    }
+
+    private static void resetsTheirGroup() {
+        run("service kafka group reset bill --to -10 --yes".split(" "));
+        assertThat(run("service", "kafka", "group", "list").out()).containsPattern("bill +Empty +0 +80 +orders");
     }
 
     private static Slipway.Outcome run(String... command) {

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
             ServiceTasks.class,
             ServiceShell.class,
             TopicCommand.class,
+            ConsumerGroupCommand.class,
             ConnectorCommand.class,
             UserCommand.class
         },

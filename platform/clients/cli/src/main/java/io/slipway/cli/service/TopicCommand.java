@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             TopicList.class,
             TopicDescribe.class,
+            TopicOffsets.class,
             TopicRecords.Produce.class,
             TopicRecords.Consume.class,
             TopicChanges.Create.class,

@@ -24,16 +24,7 @@ final class ConsumerLag {
         if (group.isEmpty()) {
             throw new IllegalArgumentException("the parameter group is missing; expected ?topic=TOPIC&group=GROUP");
         }
-        if (!get(admin.listTopics().names()).contains(topic)) {
-            throw new IllegalArgumentException("there is no topic '" + topic + "'");
-        }
-        List<TopicPartition> partitions = Objects.requireNonNull(
-                        get(admin.describeTopics(List.of(topic)).allTopicNames())
-                                .get(topic))
-                .partitions()
-                .stream()
-                .map(one -> new TopicPartition(topic, one.partition()))
-                .toList();
+        List<TopicPartition> partitions = partitions(admin, topic);
         // First, so that no committed offset is after the newest one.
         Map<TopicPartition, OffsetAndMetadata> committed =
                 get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
@@ -63,7 +54,20 @@ final class ConsumerLag {
                 : Math.min(1, Math.max(0, newest - oldest));
     }
 
-    private static Map<TopicPartition, Long> offsets(Admin admin, List<TopicPartition> partitions, OffsetSpec which)
+    /** @throws IllegalArgumentException if there is no such topic */
+    static List<TopicPartition> partitions(Admin admin, String topic) throws InterruptedException {
+        if (!get(admin.listTopics().names()).contains(topic)) {
+            throw new IllegalArgumentException("there is no topic '" + topic + "'");
+        }
+        return Objects.requireNonNull(get(admin.describeTopics(List.of(topic)).allTopicNames())
+                        .get(topic))
+                .partitions()
+                .stream()
+                .map(one -> new TopicPartition(topic, one.partition()))
+                .toList();
+    }
+
+    static Map<TopicPartition, Long> offsets(Admin admin, List<TopicPartition> partitions, OffsetSpec which)
             throws InterruptedException {
         Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
         partitions.forEach(partition -> asked.put(partition, which));

@@ -44,6 +44,11 @@ public final class KafkaOperations {
         all.put("upgrade-quorum", calling(admin, (client, parameters) -> QuorumOperations.upgrade(client)));
         all.put("show-controllers", calling(admin, (client, parameters) -> QuorumOperations.show(client)));
         all.put("show-lag", calling(admin, ConsumerLag::report));
+        all.put("show-groups", calling(admin, (client, parameters) -> GroupReports.all(client)));
+        all.put("show-group", calling(admin, GroupReports::one));
+        all.put("show-topic-offsets", calling(admin, GroupReports::topic));
+        all.put("show-group-reset", calling(admin, GroupReset::preview));
+        all.put("group-reset", calling(admin, GroupReset::apply));
         all.putAll(TopicOperations.of(admin));
         all.putAll(TopicReports.of(admin));
         return all;
