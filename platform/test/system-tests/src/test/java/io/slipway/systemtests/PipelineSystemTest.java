@@ -72,6 +72,24 @@ class PipelineSystemTest {
 
     @Test
     @Order(2)
+    void allPartsExportMetrics() {
+        StringBuilder metrics = new StringBuilder();
+        for (JsonNode task : slipway.json("/slipway/v1/discovery/tasks")) {
+            metrics.append(Slipway.at("http://" + task.at("/targets/0").asText())
+                    .get("/metrics")
+                    .body());
+        }
+        assertThat(metrics)
+                .contains(
+                        "kafka_messages_in_total",
+                        "cassandra_requests_total",
+                        "timeseries_points_stored_total",
+                        "timeseries_queries_total");
+        assertThat(slipway.cli("pipeline", "dead-letters", "list").out()).contains("no open dead letters");
+    }
+
+    @Test
+    @Order(2)
     void aSecondReplayStoresNoDuplicates() throws IOException {
         Slipway.Outcome demo =
                 Slipway.run(Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--json", "--file", SAMPLE.toString());
