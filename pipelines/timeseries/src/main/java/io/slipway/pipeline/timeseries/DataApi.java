@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /** All endpoints of the query program, by path. Thread-safe. */
 final class DataApi implements Endpoint, AutoCloseable {
@@ -32,6 +33,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     private final PrometheusApi prometheus;
     private final RollupsApi rollups;
     private final SinksApi sinks;
+    private final LongSupplier pointsInFuture;
     private final LongAdder received = new LongAdder();
 
     DataApi(
@@ -51,6 +53,7 @@ final class DataApi implements Endpoint, AutoCloseable {
         prometheus = new PrometheusApi(store, clock, maxPoints);
         this.rollups = new RollupsApi(rollups);
         sinks = new SinksApi(reports, clock);
+        pointsInFuture = store::pointsInFuture;
     }
 
     @Override
@@ -79,6 +82,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     Map<String, Object> counters() {
         Map<String, Object> counters = queries.counters();
         counters.computeIfPresent("pointsWritten", (name, count) -> (long) count + received.sum());
+        counters.put("pointsInFuture", pointsInFuture.getAsLong());
         return counters;
     }
 

@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.Placement;
+import io.slipway.pipeline.timeseries.metrics.MetricsApi;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Queries;
 import io.slipway.pipeline.timeseries.serving.Request;
@@ -35,16 +36,18 @@ public final class QueryProgram {
         Placement placement = Placement.from(settings, System.getenv());
         int maxPoints = settings.number("MAX_POINTS", 1_000_000, 1, Integer.MAX_VALUE);
         int timeoutSeconds = settings.number("QUERY_TIMEOUT_SECONDS", Queries.DEFAULT_TIMEOUT_SECONDS, 1, 86_400);
-        settings.check();
-        var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
-        var status = new ProgramStatus("query", InstantSource.system());
+var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
         var api = new AtomicReference<@Nullable DataApi>();
+        var metrics = new MetricsApi(settings, () -> counters(api.get(), queries));
+        settings.check();
+        var status = new ProgramStatus("query", InstantSource.system());
+        program.closeAtEnd(metrics.listen(address));
         WebServer web = program.closeAtEnd(WebServer.start(
                 address,
                 status,
                 () -> counters(api.get(), queries),
                 queries,
-                request -> respond(api.get(), request, status)));
+                metrics.before(request -> respond(api.get(), request, status))));
         StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
         PointStore store = storeAddress == null ? null : program.openStore(storeAddress, status);
         if (store != null) {

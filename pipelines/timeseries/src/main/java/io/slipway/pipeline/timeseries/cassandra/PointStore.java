@@ -32,7 +32,8 @@ public final class PointStore implements Store, AutoCloseable {
     private final String keyspace;
     private final RollupStore rollups;
     private final SinkReports sinkReports;
-    private final MetricTable metrics;
+    private final FuturePoints future = new FuturePoints(InstantSource.system());
+private final MetricTable metrics;
     private final TagTable tags;
     private final CassandraRows rows;
     private final CassandraChunkTables tables;
@@ -123,14 +124,24 @@ public final class PointStore implements Store, AutoCloseable {
         return new InstallationTable(session, keyspace);
     }
 
-    /** The reports of sinks, over the same connection. */
+    /** Warnings and closed letters, over the same connection. */
+public WatchTables watchTables() {
+return new WatchTables(session, keyspace);
+}
+
+@Override
+public long pointsInFuture() {
+return future.count();
+}
+
+/** The reports of sinks, over the same connection. */
     public SinkReports sinkReports() {
         return sinkReports;
     }
 
     @Override
     public CompletionStage<Void> write(List<StoredPoint> points) {
-        return write(Track.pointsOf(points.get(0).metric()), points);
+        return write(Track.pointsOf(points.get(0).metric()), points).thenRun(() -> future.note(points));
     }
 
     @Override

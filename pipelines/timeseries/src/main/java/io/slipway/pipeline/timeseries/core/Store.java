@@ -94,6 +94,11 @@ public interface Store {
         return storage().buckets(Track.pointsOf(metric), startMs, endMs);
     }
 
+    /** How many of the points that this process has written were far in the future. */
+    default long pointsInFuture() {
+        return 0;
+    }
+
     /** Names of all metrics, sorted. */
     default List<String> metricNames() {
         return storage().metricNames();

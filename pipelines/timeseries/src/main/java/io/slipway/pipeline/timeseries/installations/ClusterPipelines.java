@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The installed pipelines, as far as the cluster shows them to this task. Programs older than 0.3.0 run on after
  * an upgrade, and do not record themselves in their keyspace. Thread-safe.
  */
-final class ClusterPipelines {
+public final class ClusterPipelines {
     private static final String GROUP = "SLIPWAY_PACKAGE_GROUP";
     static final String OWN_NAME = "MARATHON_APP_LABEL_" + GROUP;
     private static final Pattern CASSANDRA = Pattern.compile("Endpoints /?(\\S+) cql");
@@ -38,7 +38,7 @@ final class ClusterPipelines {
      */
     record Pipeline(Installation installation, String cassandra, Optional<String> keyspace) {}
 
-    ClusterPipelines(Map<String, String> environment) {
+    public ClusterPipelines(Map<String, String> environment) {
         this.environment = environment;
     }
 
@@ -87,6 +87,34 @@ final class ClusterPipelines {
     static Stream<String> variable(List<JsonNode> apps, String name) {
         return apps.stream().map(app -> app.path("env").path(name).asText()).filter(value -> !value.isEmpty());
     }
+
+    /**
+     * The present addresses of the brokers of a Kafka, separated by commas.
+     *
+     * @throws StoreException if the cluster does not answer
+     * @throws IllegalStateException if it has no task
+     */
+    public String brokers(String kafka) {
+        JsonNode app = get("/v2/apps/" + kafka.replaceFirst("^/", ""), "find the app " + kafka)
+                .path("app");
+        int port = app.path("portDefinitions")
+                .valueStream()
+                .map(one -> one.path("name").asText())
+                .toList()
+                .indexOf("broker");
+        return app.path("tasks")
+                .valueStream()
+                .filter(task -> task.path("ports").has(port))
+                .map(task -> task.path("host").asText() + ":"
+                        + task.path("ports").path(port).asText())
+                .reduce((some, next) -> some + "," + next)
+                .orElseThrow(() -> new IllegalStateException("no task of " + kafka + " has a port named broker"));
+    }
+
+/** That of the masters' log. Throws a {@link StoreException} if the cluster does not answer. */
+public int formatLevel() {
+return get("/system/v1/format", "find out whether an upgrade is finalized").path("level").asInt();
+}
 
     Map<String, List<JsonNode>> appsByPipeline() {
         return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries", "list the pipelines")
