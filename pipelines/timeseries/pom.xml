@@ -99,6 +99,12 @@
             <scope>runtime</scope>
         </dependency>
         <dependency>
+            <!-- For the plan convert. The package fetches it apart. -->
+            <groupId>io.slipway</groupId>
+            <artifactId>package-discovery</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>org.tukaani</groupId>
             <artifactId>xz</artifactId>
         </dependency>

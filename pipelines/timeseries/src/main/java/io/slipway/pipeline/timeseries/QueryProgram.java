@@ -36,7 +36,7 @@ public final class QueryProgram {
         Placement placement = Placement.from(settings, System.getenv());
         int maxPoints = settings.number("MAX_POINTS", 1_000_000, 1, Integer.MAX_VALUE);
         int timeoutSeconds = settings.number("QUERY_TIMEOUT_SECONDS", Queries.DEFAULT_TIMEOUT_SECONDS, 1, 86_400);
-var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
+        var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
         var api = new AtomicReference<@Nullable DataApi>();
         var metrics = new MetricsApi(settings, () -> counters(api.get(), queries));
         settings.check();

@@ -20,6 +20,7 @@ import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.watch.TopicWatch;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -28,16 +29,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The program that creates the keyspace and its tables. It keeps running afterwards to report its status, watches
- * the topic, and removes points that are older than their retention.
+ * the topic, compacts, and removes points that are older than their retention.
  */
 public final class SchemaProgram {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaProgram.class);
@@ -53,12 +52,10 @@ public final class SchemaProgram {
     private final Registration registration;
     private final RetentionRules rules;
     private final List<String> alsoFor;
+    private final StorageKeeper keeper;
     private volatile StoreAddress store;
     private volatile Migrator.@Nullable Outcome outcome;
     private volatile List<String> retentionWarnings = List.of();
-
-    /** Each returns its present warnings without waiting. */
-    private final List<Supplier<List<String>>> warningSources = new CopyOnWriteArrayList<>();
 
     private SchemaProgram(Program program, Settings settings) {
         this.program = program;
@@ -69,8 +66,7 @@ public final class SchemaProgram {
         registration = new Registration(
                 placement, Set.copyOf(settings.list("KAFKA_TOPIC")), settings.text("RETENTION", ""), System.getenv());
         watch = new TopicWatch(settings, placement.name(), System.getenv(), InstantSource.system());
-        warningSources.add(watch::warnings);
-        warningSources.add(() -> retentionWarnings);
+        keeper = new StorageKeeper(settings, placement);
     }
 
     public static void main(String[] arguments) {
@@ -86,11 +82,11 @@ public final class SchemaProgram {
         settings.check();
         program.closeAtEnd(metrics.listen(address));
 
-        IntStream.of(address.port(), questionsPort)
-                .distinct()
-                .mapToObj(port -> new WebServer.Address(address.host(), port, address.names(), address.password()))
-                .forEach(each -> program.closeAtEnd(
-                        WebServer.start(each, status, this::counters, metrics.before(this::respond))));
+        program.closeAtEnd(WebServer.start(address, status, this::counters, metrics.before(this::respond)));
+        if (questionsPort != address.port()) {
+            var plan = new ConvertPlan(keeper, () -> registration.others(store, keeper.store()), System.getenv());
+            program.closeAtEnd(plan.listen(address.host(), questionsPort, status, this::warnings));
+        }
         StoreAddress chosen =
                 program.retry(() -> registration.choose(() -> topicWasRead(settings)), StoreException.class, status);
         if (chosen == null) {
@@ -101,9 +97,7 @@ public final class SchemaProgram {
                 migrate(new Migrator(store, replicas, UUID.randomUUID().toString()));
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
-            outcome = done;
-            status.done();
-            maintain();
+            maintain(done);
             program.awaitStop();
         }
     }
@@ -120,27 +114,33 @@ public final class SchemaProgram {
         }
     }
 
-    /** Answers the leader's question for the list of problems. */
     private Response respond(Request request) {
-        if (!request.path().equals("/questions/show-warnings")) {
-            return Response.error(404, "unknown path " + request.path());
-        }
+        return switch (request.path()) {
+            case "/storage" -> keeper.report();
+            case "/questions/show-warnings" -> Response.json(200, Map.of("yes", true, "reason", warnings()));
+            default -> Response.error(404, "unknown path " + request.path());
+        };
+    }
+
+    /** The answer to the leader's question for the list of problems. */
+    private String warnings() {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        warningSources.stream().flatMap(source -> source.get().stream()).forEach(report.putArray("warnings")::add);
-        return Response.json(200, Map.of("yes", true, "reason", report.toString()));
+        Stream.of(watch.warnings(), retentionWarnings, keeper.warnings())
+                .flatMap(List::stream)
+                .forEach(report.putArray("warnings")::add);
+        return report.toString();
     }
 
     /** The lasting work on the keyspace. */
-    private void maintain() {
-        if (rules.rules().isEmpty() && !watch.isPossible()) {
+    private void maintain(Migrator.Outcome migrated) {
+        PointStore points =
+                program.retry(() -> program.closeAtEnd(PointStore.open(store)), StoreException.class, status);
+        if (points == null || program.retry(() -> keeper.prepare(points), StoreException.class, status) == null) {
             return;
         }
-        PointStore points = program.retry(() -> PointStore.open(store), StoreException.class, status);
-        if (points == null) {
-            return;
-        }
+        outcome = migrated;
         status.done();
-        program.closeAtEnd(points);
+        Daemons.start("upkeep", () -> keeper.run(program));
         program.closeAtEnd(watch.start(points.watchTables(), () -> placement.group(store)));
         if (!rules.rules().isEmpty()) {
             expire(points);
@@ -186,7 +186,10 @@ public final class SchemaProgram {
         while (!program.isStopping()) {
             try {
                 Migrator.Outcome done = program.retry(
-                        () -> migrator.migrate(table -> registration.record(store, table)),
+                        () -> migrator.migrate(table -> {
+                            keeper.beforeMigration(table);
+                            registration.record(store, table);
+                        }),
                         StoreException.class,
                         status);
                 if (done != null) {

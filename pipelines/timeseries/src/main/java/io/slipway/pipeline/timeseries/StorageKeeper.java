@@ -84,7 +84,7 @@ final class StorageKeeper {
         while (!program.isStopping()) {
             try {
                 upkeep.run();
-                warnings = halfConverted();
+                review();
                 failures = 0;
             } catch (RuntimeException e) {
                 LOG.warn("cannot compact, it will be repeated: {}", e.toString());
@@ -96,8 +96,9 @@ final class StorageKeeper {
         }
     }
 
-    private List<String> halfConverted() {
-        return store().storage().format() != StorageFormat.ROWS
+    /** Looks whether a conversion is unfinished. */
+    void review() {
+        warnings = store().storage().format() != StorageFormat.ROWS
                         && store().conversion().rows().exists()
                 ? List.of("the keyspace has both rows and chunks until the plan convert of this app has run to its end")
                 : List.of();

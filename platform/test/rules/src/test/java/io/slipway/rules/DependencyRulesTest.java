@@ -106,7 +106,7 @@ class DependencyRulesTest {
             may("universe.jenkins", FRAMEWORK_SDK),
             may("universe.spark", FRAMEWORK_SDK),
             may("universe.sparkmanager", ""),
-            may("pipeline.timeseries", "runtime"),
+            may("pipeline.timeseries", "universe.discovery runtime"),
             may("pipeline.batch", "pipeline.timeseries runtime"),
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http"),

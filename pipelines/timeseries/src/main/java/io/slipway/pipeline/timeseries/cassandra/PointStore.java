@@ -33,7 +33,7 @@ public final class PointStore implements Store, AutoCloseable {
     private final RollupStore rollups;
     private final SinkReports sinkReports;
     private final FuturePoints future = new FuturePoints(InstantSource.system());
-private final MetricTable metrics;
+    private final MetricTable metrics;
     private final TagTable tags;
     private final CassandraRows rows;
     private final CassandraChunkTables tables;
@@ -125,16 +125,16 @@ private final MetricTable metrics;
     }
 
     /** Warnings and closed letters, over the same connection. */
-public WatchTables watchTables() {
-return new WatchTables(session, keyspace);
-}
+    public WatchTables watchTables() {
+        return new WatchTables(session, keyspace);
+    }
 
-@Override
-public long pointsInFuture() {
-return future.count();
-}
+    @Override
+    public long pointsInFuture() {
+        return future.count();
+    }
 
-/** The reports of sinks, over the same connection. */
+    /** The reports of sinks, over the same connection. */
     public SinkReports sinkReports() {
         return sinkReports;
     }

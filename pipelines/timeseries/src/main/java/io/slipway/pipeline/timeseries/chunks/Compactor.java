@@ -5,11 +5,16 @@ import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.runtime.loop.Daemons;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,6 +32,11 @@ final class Compactor {
     private static final long TINY_WEIGHT = 64 * 1024;
 
     private static final int PAGES_AT_ONCE = 32;
+
+    /** A file with decades of points has few in each bucket, whose compactions mostly wait for Cassandra's disk. */
+    private static final int MANY_BUCKETS = 30;
+
+    private static final int THREADS = 8;
 
     private final ChunkTables tables;
     private final SegmentReader segments;
@@ -64,16 +74,30 @@ final class Compactor {
         if (!due.isEmpty()) {
             tables.seal(sealed);
         }
-        StoreException.tryEach(due, first -> {
+        int threads = due.size() > MANY_BUCKETS ? THREADS : 1;
+        forEach(due, threads, first -> {
             Manifest manifest = first;
-            while (compactFirstGap(manifest, sealed, maxRewritten)) {
+            while (compactFirstGap(manifest, sealed, maxWeight / threads, maxRewritten)) {
                 manifest = tables.manifest(track, first.bucket());
             }
         });
     }
 
+    private static void forEach(List<Manifest> buckets, int threads, Consumer<Manifest> work) {
+        if (threads == 1) {
+            StoreException.tryEach(buckets, work);
+            return;
+        }
+        ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("compaction"));
+        var started = buckets.stream()
+                .map(bucket -> CompletableFuture.runAsync(() -> work.accept(bucket), pool))
+                .toList();
+        pool.shutdown();
+        StoreException.tryEach(started, StoreException::await);
+    }
+
     /** Returns whether another gap may be left. */
-    private boolean compactFirstGap(Manifest manifest, long sealed, long maxRewritten) {
+    private boolean compactFirstGap(Manifest manifest, long sealed, long maxRead, long maxRewritten) {
         List<Manifest.Layer> layers = manifest.layers();
         List<Segment> before = segmentsBeforeLog(layers);
         Versions gap = before.size() == layers.size()
@@ -87,7 +111,7 @@ final class Compactor {
                 manifest,
                 new Versions(gap.from(), Math.min(gap.to(), sealed)),
                 new SeriesFilter(Selection.ALL),
-                maxWeight);
+                maxRead);
         if (tables.manifest(manifest.track(), manifest.bucket()).isTrimmed(changes.versions())) {
             return true;
         }

@@ -53,7 +53,10 @@ public final class ConvertibleStorage implements Storage {
     @Override
     public CompletionStage<Void> write(Track track, List<StoredPoint> points) {
         if (lastKnown == StorageFormat.CHUNKS) {
-            return chunks.write(track, points);
+            // After a restore, the keyspace can have rows again.
+            return chunks.write(track, points)
+                    .exceptionallyCompose(
+                            error -> readFormat().thenCompose(format -> CompletableFuture.failedFuture(error)));
         }
         CompletableFuture<Void> inRows = rows.write(track, points).toCompletableFuture();
         return inRows.handle((done, error) -> true)

@@ -29,8 +29,8 @@ final class LogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
     private static final int MAX_ATTEMPTS = 20;
 
-    /** So many entries are compacted, however small they are. */
-    private static final int MAX_ENTRIES = 500;
+    /** So many writes are compacted, however small they are. */
+    private static final int MAX_WRITES = 500;
 
     /** Larger merges, in times the log's weight, would hold up writes and are left to {@link Upkeep}. */
     private static final int MAX_REWRITTEN = 20;
@@ -68,8 +68,7 @@ final class LogWriter {
     CompletableFuture<Void> append(Track track, Map<Bucket, List<byte[]>> entries, long weight) {
         List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
         entries.forEach((bucket, some) -> some.forEach(entry -> writes.add(() -> append(track, bucket, entry, 1))));
-        return Writes.all(writes)
-                .thenCompose(stored -> account(track, weight + writes.size() * maxWeight / MAX_ENTRIES));
+        return Writes.all(writes).thenCompose(stored -> account(track, weight + maxWeight / MAX_WRITES));
     }
 
     private CompletableFuture<Void> append(Track track, Bucket bucket, byte[] entry, int attempt) {
@@ -77,6 +76,10 @@ final class LogWriter {
         return tables.append(track, bucket, version, entry)
                 .thenCompose(stored -> tables.state())
                 .thenCompose(state -> {
+                    if (state.format() == StorageFormat.ROWS) {
+                        throw StoreException.retry(
+                                "the keyspace no longer has chunks; it was emptied, or restored from a backup");
+                    }
                     if (version > state.sealed()) {
                         return CompletableFuture.completedFuture(null);
                     }

@@ -33,7 +33,7 @@ public final class InfluxApi implements Endpoint {
     /** The paths. */
     public static final Set<String> PATHS = Set.of(V1, V2, PING, QUERY);
 
-    private static final int BATCH_POINTS = 5_000;
+    private static final int BATCH_POINTS = 25_000;
 
     private final Store store;
     private final InstantSource clock;

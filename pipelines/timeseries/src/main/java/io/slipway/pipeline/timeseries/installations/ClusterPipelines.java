@@ -111,10 +111,12 @@ public final class ClusterPipelines {
                 .orElseThrow(() -> new IllegalStateException("no task of " + kafka + " has a port named broker"));
     }
 
-/** That of the masters' log. Throws a {@link StoreException} if the cluster does not answer. */
-public int formatLevel() {
-return get("/system/v1/format", "find out whether an upgrade is finalized").path("level").asInt();
-}
+    /** That of the masters' log. Throws a {@link StoreException} if the cluster does not answer. */
+    public int formatLevel() {
+        return get("/system/v1/format", "find out whether an upgrade is finalized")
+                .path("level")
+                .asInt();
+    }
 
     Map<String, List<JsonNode>> appsByPipeline() {
         return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries", "list the pipelines")

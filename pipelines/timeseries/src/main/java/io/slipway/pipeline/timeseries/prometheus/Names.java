@@ -81,6 +81,9 @@ final class Names {
 
     /** The valid form of a name, which may be given in any form. Names that are not stored have one, too. */
     String shown(String given) {
+        if (hasOneForm(given)) {
+            return given;
+        }
         String name = stored(given);
         String known = forms().shown.get(name);
         if (known != null) {
@@ -96,7 +99,7 @@ final class Names {
      * @throws IllegalArgumentException if several names have this form
      */
     String stored(String given) {
-        if (forms().shown.containsKey(given)) {
+        if (hasOneForm(given) || forms().shown.containsKey(given)) {
             return given;
         }
         String name = forms().stored.get(given);
@@ -110,6 +113,16 @@ final class Names {
                     + String.join(" or ", similar.stream().map(this::escaped).toList()));
         }
         return given.startsWith(ESCAPE) ? unescaped(given) : given;
+    }
+
+    /** Whether no other name can have this form, so that the stored names need not be read. */
+    private boolean hasOneForm(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) == '_' || !isValid(name.charAt(i), i == 0)) {
+                return !colons && name.equals(WriteMessage.NAME);
+            }
+        }
+        return true;
     }
 
     private boolean isValid(int c, boolean first) {

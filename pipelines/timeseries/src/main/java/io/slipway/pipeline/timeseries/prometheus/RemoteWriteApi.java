@@ -23,7 +23,7 @@ public final class RemoteWriteApi implements Endpoint {
     public static final String PATH = "/api/v1/write";
 
     private static final String VERSION_2 = "io.prometheus.write.v2";
-    private static final int BATCH_POINTS = 5_000;
+    private static final int BATCH_POINTS = 25_000;
 
     private final Store store;
     private final LongAdder written;

@@ -97,8 +97,7 @@ final class PipelineSide extends Side {
     void settle() {
         Await.value("the compaction", PATIENCE, () -> {
             HttpResponse<String> answer = send(schemaPort, "/storage", "");
-            if (answer.statusCode() == 404
-                    || new JsonMapper().readTree(ok(answer)).path("uncompacted").asLong() == 0) {
+            if (new JsonMapper().readTree(ok(answer)).path("uncompacted").asLong() == 0) {
                 return true;
             }
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // each question costs the store processor time

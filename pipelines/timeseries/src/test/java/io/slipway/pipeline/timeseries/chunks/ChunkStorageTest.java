@@ -7,6 +7,7 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
@@ -19,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ChunkStorageTest {
@@ -78,6 +81,22 @@ class ChunkStorageTest {
     }
 
     @Test
+    void readsAgainIfTheLogIsTrimmedMeanwhile() {
+        Deque<Runnable> beforeReading = new ArrayDeque<>();
+        var slow = new MemoryStore(MemoryStore.chunksOn(new MemoryTables(StorageFormat.CHUNKS) {
+            @Override
+            public synchronized void readLog(Track track, Bucket bucket, Versions versions, LogReader reader) {
+                Optional.ofNullable(beforeReading.poll()).ifPresent(Runnable::run);
+                super.readLog(track, bucket, versions, reader);
+            }
+        }));
+        slow.write(point(1, 1));
+        beforeReading.add(slow::compact);
+
+        assertThat(PlainMap.read(slow.storage(), Selection.ALL)).hasSize(1);
+    }
+
+    @Test
     void keepsThePointsOfAWriterWhoseClockIsBehind() {
         store.write(point(1, 1));
         store.compact();
@@ -112,6 +131,18 @@ class ChunkStorageTest {
         assertThat(conversion.verify(SILENT)).isOne();
         assertThat(conversion.verify(SILENT)).isZero();
         assertThat(values()).containsExactly("7", "2");
+    }
+
+    @Test
+    void compactsACenturyOfMonthlyPoints() {
+        store.write(IntStream.range(-600, 600)
+                .mapToObj(month -> point(month * 2_629_800_000L, month).get(0))
+                .toList());
+
+        chunks.compact(PlainMap.TRACK);
+
+        assertThat(tables.manifests(PlainMap.TRACK)).hasSize(1200).noneMatch(Manifest::hasLog);
+        assertThat(values()).hasSize(1200).startsWith("-600").endsWith("599");
     }
 
     @Test

@@ -6,8 +6,11 @@ import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -15,17 +18,23 @@ import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.query.PointWriter;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.testing.PlainMap;
+import io.slipway.pipeline.timeseries.testing.RandomChanges;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Layouts, ends of series and deletions on a real Cassandra, in a keyspace with the tables of release 0.1.0. */
+/** Rows, their conversion, and chunks on a real Cassandra, in a keyspace with the tables of release 0.1.0. */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 20)
 class PointStoreTest {
@@ -44,9 +53,38 @@ class PointStoreTest {
             new PointWriter(store).write(List.of(point("crimes", "district=008,id=7,type=THEFT", 5)));
             assertThat(points(store, "crimes")).hasSize(1);
             correctsAndDeletes(store);
+            convertsWhilePointsChange(store, address);
+            correctsAndDeletes(store);
             store.setLayout("crimes", Layout.PLAIN);
             assertThat(store.layouts().of("crimes")).isEqualTo(Layout.PLAIN);
         }
+    }
+
+    /** Without events: rows remember the deletion of an old version, and the map does not. */
+    private static void convertsWhilePointsChange(PointStore store, StoreAddress address) {
+        store.delete("m", QueryJson.FIRST_MS, QueryJson.LAST_MS, Selection.ANY_SERIES);
+        var model = new PlainMap();
+        var changes = new RandomChanges(new Random(1));
+        Runnable change = () -> {
+            Consumer<Storage> next = changes.next(RandomChanges.SERIES.subList(0, 3));
+            next.accept(store.storage());
+            next.accept(model);
+            assertThat(PlainMap.read(store.storage(), Selection.ALL)).isEqualTo(model.expected(Selection.ALL));
+        };
+        IntStream.range(0, 10).forEach(i -> change.run());
+        try (PointStore other = PointStore.open(address)) {
+            assertThat(other.conversion().copy((done, total) -> change.run())).isPositive();
+            assertThat(other.conversion().verify((done, total) -> change.run())).isZero();
+            other.conversion().dropRows();
+            Upkeep upkeep = other.upkeep(Duration.ZERO, Duration.ZERO);
+            for (int i = 0; i < 10; i++) {
+                upkeep.run();
+                change.run();
+            }
+        }
+        assertThat(store.conversion().rows().exists()).isFalse();
+        assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
+        store.delete("m", QueryJson.FIRST_MS, QueryJson.LAST_MS, Selection.ANY_SERIES);
     }
 
     private static void correctsAndDeletes(PointStore store) {

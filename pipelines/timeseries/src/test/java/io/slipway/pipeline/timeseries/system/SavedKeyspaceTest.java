@@ -30,18 +30,32 @@ class SavedKeyspaceTest {
         assertThat(answers).hasSize(16);
         try (var pipeline = new Pipeline(
                 folder, "saved", servers.kafka().address(), servers.cassandra().address())) {
-            ProgramProcess query = pipeline.migrated().start("QueryProgram").awaitHealthy();
-            for (var answer : answers.properties()) {
-                try (InputStream in = URI.create(query.http().root() + answer.getKey())
-                        .toURL()
-                        .openStream()) {
-                    assertThat(parsed(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
-                            .as(answer.getKey())
-                            .isEqualTo(parsed(answer.getValue().asText()));
-                }
+            try (ProgramProcess first = pipeline.start("SchemaProgram").awaitHealthy()) {
+                assertThat(first.http().get("/storage").path("format").asText()).isEqualTo("rows");
             }
+            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+            compare(query, answers);
+
+            ProgramProcess schema =
+                    pipeline.with("STORAGE", "convert").start("SchemaProgram").awaitHealthy();
+            assertThat(schema.http().get("/storage").path("format").asText()).isEqualTo("chunks");
+            compare(query, answers);
             assertThat(query.http().get("/api/v1/sinks").toString()).contains("timeseries-points");
         }
+    }
+
+    private static void compare(ProgramProcess query, JsonNode answers) throws IOException {
+        for (var answer : answers.properties()) {
+            try (InputStream in =
+                    URI.create(query.http().root() + answer.getKey()).toURL().openStream()) {
+                assertThat(parsed(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
+                        .as(answer.getKey())
+                        .isEqualTo(parsed(answer.getValue().asText()));
+            }
+        }
+        JsonNode overRollUps =
+                query.http().get("/api/v1/query?query=sum_over_time(meter%5B7d%5D)&time=2025-01-03T00:00:00Z");
+        assertThat(overRollUps.at("/data/result/0/value/1").asText()).isEqualTo("5");
     }
 
     private static Object parsed(String body) throws IOException {

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 
 /** The tables of chunks in memory. Thread-safe. */
-public final class MemoryTables implements ChunkTables {
+public class MemoryTables implements ChunkTables {
     private record Place(Track track, Bucket bucket) {}
 
     private record Block(UUID segment, int number) {}

@@ -83,12 +83,14 @@ public final class RandomChanges {
     }
 
     private Deletion deletion(String series) {
+        boolean event = series.startsWith("kind");
         long firstMs = time();
         long lastMs = Math.min(Bucket.of(firstMs).lastMs(), firstMs + 1000L * random.nextInt(40));
         return switch (random.nextInt(3)) {
             case 0 -> Deletion.between(series, firstMs, lastMs);
             case 1 -> new Deletion(series, firstMs, "id=1", lastMs, "id=1", Deletion.ANY_VERSION);
-            default -> Deletion.of(series, firstMs, series.startsWith("kind") ? "id=0" : "", random.nextInt(1, 9));
+            default ->
+                Deletion.of(series, firstMs, event ? "id=0" : "", event ? random.nextInt(1, 9) : Deletion.ANY_VERSION);
         };
     }
 }

@@ -1,0 +1,47 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.Points;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Summary;
+import io.slipway.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Entries of the log as release 0.3.0 writes them: a block, here with summaries, and deletions. Never replaced. */
+class SavedChunksTest {
+    private static final Path SAVED = Checkout.path("pipelines/timeseries/src/test/resources/saved/chunks-0.3.0.txt");
+
+    @Test
+    void readsEveryKindOfValueSummaryAndDeletion() throws IOException {
+        List<Chunk> chunks = new ArrayList<>();
+        List<Deletion> deletions = new ArrayList<>();
+        for (String line : Files.readAllLines(SAVED)) {
+            LogEntries.read(
+                    Base64.getDecoder().decode(line), new SeriesFilter(Selection.ALL), chunks::add, deletions::add);
+        }
+
+        assertThat(chunks).extracting(Chunk::series).containsExactly("kind=event", "site=Süd");
+        Points events = chunks.get(0).points();
+        assertThat(IntStream.range(0, events.size())
+                        .mapToObj(i -> events.time(i) + " " + events.detail(i) + " " + events.value(i) + " "
+                                + events.version(i)))
+                .containsExactly("5 id=1 9223372036854775807 7", "5 id=2 0.30000000000000004 3");
+        List<Summary> stored = new ArrayList<>();
+        chunks.get(1).summarize(atMs -> Long.MAX_VALUE, stored::add);
+        assertThat(stored)
+                .containsExactly(
+                        Summary.of(0, 0), new Summary(1000, 199_000, 199, -4975, -49.75, -0.25, -0.25, -49.75));
+        assertThat(chunks.get(1).points().summary(1, 200)).isEqualTo(stored.get(1));
+        assertThat(deletions).containsExactly(Deletion.between("a=b", -9, -1), Deletion.of("a=b", -5, "id=1", 7));
+    }
+}
