@@ -129,7 +129,7 @@ final class Replay {
         store.read(metric, times.getMin(), times.getMax(), series::contains, (tags, detail, atMs, value) -> {
             Candidate same = missing.remove(new Key(new Series(metric, tags).text(), atMs, detail));
             if (same != null
-                    && same.point().value().compareTo(value.asDecimal()) != 0
+                    && !same.point().value().equals(value)
                     && !reasons.containsKey(same.letter())) {
                 conflicts++;
                 reasons.put(
