@@ -41,7 +41,8 @@ final class StallWatch implements StallsMXBean {
         Duration limit = Duration.ofSeconds(task.number("CONNECT_STALL_SECONDS", 300, 0, 604_800));
         task.throwIfAny();
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
-        StallWatch watch = new StallWatch(limit, (connector, number) -> TaskProgress.read(beans, connector, number));
+        StallWatch watch =
+                new StallWatch(limit, (connector, number) -> TaskProgress.read(beans, probe, connector, number));
         try {
             beans.registerMBean(watch, new ObjectName("slipway.connect:type=Stalls"));
         } catch (JMException e) {

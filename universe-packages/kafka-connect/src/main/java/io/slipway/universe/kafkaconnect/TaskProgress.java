@@ -2,7 +2,9 @@ package io.slipway.universe.kafkaconnect;
 
 import io.slipway.client.json.Json;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -11,7 +13,7 @@ import org.apache.kafka.common.utils.Sanitizer;
 /**
  * What Connect's own metrics say about a task of this worker.
  *
- * @param records a count that changes when the task advances
+ * @param records a number that changes when the task advances
  * @param waiting what shows that it should advance; empty if it may have nothing to do
  * @param pause how long it may rest by its own settings
  */
@@ -20,7 +22,7 @@ record TaskProgress(long records, String waiting, Duration pause) {
     private static final int SILENT_SECONDS = 60;
 
     /** Empty while the task starts or stops. */
-    static Optional<TaskProgress> read(MBeanServer beans, Json connector, long task) {
+    static Optional<TaskProgress> read(MBeanServer beans, WorkerProbe probe, Json connector, long task) {
         String name = connector.at("status", "name").text("");
         String type = connector.at("status", "type").text("");
         try {
@@ -29,10 +31,10 @@ record TaskProgress(long records, String waiting, Duration pause) {
             Json settings = connector.at("info", "config");
             if (type.equals("source")) {
                 return Optional.of(ofSource(
-                        number(beans, own, "source-record-poll-total"),
                         number(beans, own, "source-record-write-total"),
                         number(beans, own, "source-record-active-count"),
-                        settings));
+                        settings,
+                        () -> probe.offsets(name)));
             }
             String client = settings.get("consumer.override.client.id").text("connector-consumer-" + name + "-" + task);
             String consumer = "kafka.consumer:client-id=" + Sanitizer.jmxSanitize(client) + ",type=consumer-";
@@ -50,22 +52,26 @@ record TaskProgress(long records, String waiting, Duration pause) {
         }
     }
 
-    /** A quiet source looks like one that hangs, unless it commits heartbeats in its PostgreSQL. */
-    static TaskProgress ofSource(long polled, long written, long unwritten, Json settings) {
-        if (unwritten > 0) {
-            return new TaskProgress(written, "Kafka has taken none of its records", Duration.ZERO);
-        }
+    /**
+     * A quiet source looks like one that hangs, unless it commits heartbeats in its PostgreSQL. Then its offset must move.
+     * Its records only tell during a snapshot: afterwards it sends heartbeats to Kafka even if it reads nothing.
+     */
+    static TaskProgress ofSource(long written, long unwritten, Json settings, Supplier<List<Json>> offsets) {
+        String waiting = unwritten > 0 ? "Kafka has taken none of its records" : "";
         String interval = settings.get("heartbeat.interval.ms").text("");
         boolean beats = interval.matches("[1-9][0-9]{0,9}")
-                && settings.get("connector.class").text("").contains("Postgres")
-                && !settings.get("heartbeat.action.query").text("").isBlank()
+                && settings.get("heartbeat.action.query").text("").contains("pg_logical_emit_message")
                 && !settings.get("snapshot.mode").text("").equals("initial_only");
-        return beats
-                ? new TaskProgress(
-                        polled,
-                        "it has read neither a change nor its heartbeat",
-                        Duration.ofMillis(3 * Long.parseLong(interval)))
-                : new TaskProgress(polled, "", Duration.ZERO);
+        if (!beats) {
+            return new TaskProgress(written, waiting, Duration.ZERO);
+        }
+        List<Json> stored = offsets.get();
+        boolean streams = !stored.isEmpty()
+                && stored.stream().allMatch(one -> one.at("offset", "snapshot").isMissing());
+        return new TaskProgress(
+                streams ? stored.hashCode() : written,
+                waiting.isEmpty() ? "it has read neither a change nor its heartbeat" : waiting,
+                Duration.ofMillis(3 * Long.parseLong(interval)));
     }
 
     /** Committed offsets cannot tell: a sink that writes large files holds them back for hours. */

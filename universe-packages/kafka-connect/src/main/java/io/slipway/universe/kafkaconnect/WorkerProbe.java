@@ -100,9 +100,19 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
         return get(own, "/connectors?expand=status&expand=info", OWN_SECONDS);
     }
 
+    List<Json> offsets(String connector) {
+        return get(own, path(connector) + "/offsets", OWN_SECONDS)
+                .get("offsets")
+                .items();
+    }
+
     void restart(String connector) {
-        String name = URLEncoder.encode(connector, StandardCharsets.UTF_8).replace("+", "%20");
-        send(own, HttpRequest.json("POST", "/connectors/" + name + "/restart?includeTasks=true", "{}"), OWN_SECONDS);
+        send(own, HttpRequest.json("POST", path(connector) + "/restart?includeTasks=true", "{}"), OWN_SECONDS);
+    }
+
+    private static String path(String connector) {
+        return "/connectors/"
+                + URLEncoder.encode(connector, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private Json get(URI worker, String path, int seconds) {

@@ -27,13 +27,24 @@ class StallWatchTest {
         return watch.reasons().get(RetryLog.task("a", 0)).text("");
     }
 
+    private static TaskProgress debezium(long written, Json offset) {
+        return TaskProgress.ofSource(
+                written, 0, HEARTBEAT, () -> List.of(Json.object().with("offset", offset)));
+    }
+
+    @Test
+    void aLongSnapshotIsProgress() {
+        Json offset = Json.object().with("lsn", 1).with("snapshot", "INITIAL");
+        assertThat(at(0, debezium(1, offset)) + at(60, debezium(2, offset))).isEmpty();
+    }
+
     @Test
     void aSourceIsStalledUntilItsHeartbeatReturns() {
-        assertThat(at(0, TaskProgress.ofSource(3, 3, 0, HEARTBEAT))).isEmpty();
-        assertThat(at(4, TaskProgress.ofSource(3, 3, 0, HEARTBEAT))).isEmpty();
-        assertThat(at(5, TaskProgress.ofSource(3, 3, 0, HEARTBEAT))).contains("heartbeat since 1970-01-01T00:00:00Z");
+        assertThat(at(0, debezium(3, Json.object().with("lsn", 1)))).isEmpty();
+        assertThat(at(4, debezium(4, Json.object().with("lsn", 1)))).isEmpty();
+        assertThat(at(5, debezium(5, Json.object().with("lsn", 1)))).contains("heartbeat since 1970-01-01T00:00:00Z");
         assertThat(watch.getTasks()).containsEntry("a", 1);
-        assertThat(at(6, TaskProgress.ofSource(4, 4, 0, HEARTBEAT))).isEmpty();
+        assertThat(at(6, debezium(6, Json.object().with("lsn", 2)))).isEmpty();
         assertThat(watch.getTasks()).containsEntry("a", 0);
     }
 
@@ -41,8 +52,8 @@ class StallWatchTest {
     void aTaskWithoutWorkIsNotStalled() {
         for (TaskProgress quiet : List.of(
                 TaskProgress.ofSink(1, 0, 9),
-                TaskProgress.ofSource(2, 2, 0, Json.object()),
-                TaskProgress.ofSource(3, 3, 0, HEARTBEAT.with("heartbeat.interval.ms", "3600000")))) {
+                TaskProgress.ofSource(2, 0, Json.object(), List::of),
+                TaskProgress.ofSource(3, 0, HEARTBEAT.with("heartbeat.interval.ms", "3600000"), List::of))) {
             assertThat(at(0, quiet) + at(60, quiet)).isEmpty();
         }
     }
@@ -52,7 +63,7 @@ class StallWatchTest {
         for (TaskProgress stuck : List.of(
                 TaskProgress.ofSink(1, 5, 0),
                 TaskProgress.ofSink(1, 0, 90),
-                TaskProgress.ofSource(2, 1, 1, Json.object()))) {
+                TaskProgress.ofSource(1, 1, Json.object(), List::of))) {
             state = "RUNNING";
             assertThat(at(0, stuck)).isEmpty();
             assertThat(at(5, stuck)).isNotEmpty();
