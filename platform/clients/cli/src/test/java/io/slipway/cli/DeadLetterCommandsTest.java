@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DeadLetterCommandsTest {
-    private static final String BASE = "/service/timeseries/sink/dead-letters/";
+    private static final String BASE = "/service/timeseries-sink/dead-letters/";
 
     private final FakeDoor door = new FakeDoor();
 
@@ -17,7 +17,7 @@ class DeadLetterCommandsTest {
     void script() {
         door.on("GET /v2/apps/timeseries/sink", 200, """
     {"app":{"id":"/timeseries/sink","instances":2,"tasks":[{"state":"TASK_RUNNING","ports":[1]}],
-     "labels":{"DCOS_SERVICE_NAME":"timeseries/sink","DCOS_SERVICE_SCHEME":"http",
+     "labels":{"DCOS_SERVICE_NAME":"timeseries-sink","DCOS_SERVICE_SCHEME":"http",
                "DCOS_SERVICE_PORT_INDEX":"0"}}}""");
         door.on("GET " + BASE + "open", 200, """
     {"open":6,"until":"t.6","deadLetters":[{"origin":"a-0@1","reason":"no value","text":"x\\u001by"}]}""");

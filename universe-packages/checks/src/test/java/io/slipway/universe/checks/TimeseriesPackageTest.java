@@ -29,11 +29,12 @@ class TimeseriesPackageTest {
     }
 
     @Test
-    void schemaGetsMoreMemoryToApplyTheRetention() throws IOException {
+    void schemaIsTheSameWithAndWithoutRetention() throws IOException {
         JsonNode plain = schemaApp(null);
         assertThat(plain.path("env").has("RETENTION")).isFalse();
-        assertThat(plain.path("mem").asInt()).isEqualTo(256);
-        assertThat(plain.path("cmd").asText()).contains("-Xmx96m");
+        assertThat(plain.path("mem").asInt()).isEqualTo(384);
+        assertThat(plain.path("cmd").asText()).contains("-Xmx192m");
+        assertThat(plain.at("/labels/SLIPWAY_SERVICE_WARNINGS").asText()).isEqualTo("true");
 
         JsonNode rules = schemaApp("{'retention':{'rules':'cpu.*=30d/1h,*=2y'}}");
         assertThat(rules.path("env").path("RETENTION").asText()).isEqualTo("cpu.*=30d/1h,*=2y");

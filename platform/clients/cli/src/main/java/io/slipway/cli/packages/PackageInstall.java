@@ -96,22 +96,15 @@ final class PackageInstall extends ApiCommand {
                                                         + apps.stream()
                                                                 .findFirst()
                                                                 .orElse(id) + "'."));
-        printAddresses(
-                apps.stream().flatMap(app -> client().apps().find(app).stream()).toList());
-        installed.get("postInstallNotes").text().ifPresent(terminal()::line);
-    }
-
-    /** A service below another one of the package is a part of that, not a page to open. */
-    private void printAddresses(List<App> apps) {
-        List<String> paths =
-                apps.stream().flatMap(app -> app.servicePath().stream()).toList();
         apps.stream()
+                .flatMap(app -> client().apps().find(app).stream())
                 .map(app -> app.servicePath()
-                        .filter(path ->
-                                paths.stream().noneMatch(other -> !other.equals(path) && path.startsWith(other)))
+                        // The pipeline's sink has an API for commands, but no page.
+                        .filter(path -> !(name.equals("timeseries") && app.id().endsWith("/sink")))
                         .map(path -> "URL: " + url().split(",")[0] + path)
                         .orElse("Hosts and ports: slipway app tasks " + app.id()))
                 .forEach(terminal()::line);
+        installed.get("postInstallNotes").text().ifPresent(terminal()::line);
     }
 
     /** Names the service below the path of a developer, who may not use the package's default name. */
