@@ -42,6 +42,13 @@ class TimeseriesPackageTest {
         assertThat(rules.path("cmd").asText()).contains("-Xmx192m");
     }
 
+    /** The name of the page would hide any below it. */
+    @Test
+    void theSinkHasANameBesideThatOfThePage() throws IOException {
+        assertThat(PackageSource.named("timeseries").render(null).findValuesAsText("DCOS_SERVICE_NAME"))
+                .containsExactly("timeseries-sink", "timeseries");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"cpu=forever", "cpu=30", "cpu=0d", "cpu=30d/5h", "cpu=30d;*=2y"})
     void refusesInvalidRetentionRules(String rules) {

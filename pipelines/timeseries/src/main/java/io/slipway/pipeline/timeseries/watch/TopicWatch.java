@@ -77,7 +77,7 @@ public final class TopicWatch implements AutoCloseable {
         return this;
     }
 
-    /** What is wrong, in sentences. */
+    /** What is wrong, in sentences without the last full stop. */
     public List<String> warnings() {
         return verdict.warnings();
     }
@@ -104,7 +104,10 @@ public final class TopicWatch implements AutoCloseable {
 
     private void publish(WatchTables tables) {
         try {
-            tables.warn(address.topic(), group, warnings());
+            tables.warn(
+                    address.topic(),
+                    group,
+                    warnings().stream().map(one -> one + ".").toList());
         } catch (StoreException e) {
             // The page reads from the same store, so it shows this problem itself.
             LOG.debug("cannot store the warnings: {}", e.getMessage());

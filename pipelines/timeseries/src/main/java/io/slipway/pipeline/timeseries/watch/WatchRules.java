@@ -44,13 +44,13 @@ final class WatchRules {
         if (!maxLag.isZero() && (deserted || waited.compareTo(maxLag) >= 0)) {
             found.add("Topic " + topic + " has " + count(lag, "waiting message")
                     + (sinks == 0
-                            ? ", and no sink reads it. See 'slipway app status " + service + "/sink'."
+                            ? ", and no sink reads it. See 'slipway app status " + service + "/sink'"
                             : ", some for more than " + maxLag.toSeconds() + " s. See 'slipway app log " + service
-                                    + "/sink', or raise sink.instances."));
+                                    + "/sink', or raise sink.instances"));
         }
         if (warnsOfLetters && letters > 0) {
             found.add("Topic " + topic + " has " + count(letters, "dead letter")
-                    + ". See 'slipway pipeline dead-letters list --service " + service + "'.");
+                    + ". See 'slipway pipeline dead-letters list --service " + service + "'");
         }
         warnings = List.copyOf(found);
         return new Verdict(
