@@ -128,9 +128,7 @@ final class Replay {
         var times = all.stream().mapToLong(one -> one.point().atMs()).summaryStatistics();
         store.read(metric, times.getMin(), times.getMax(), series::contains, (tags, detail, atMs, value) -> {
             Candidate same = missing.remove(new Key(new Series(metric, tags).text(), atMs, detail));
-            if (same != null
-                    && !same.point().value().equals(value)
-                    && !reasons.containsKey(same.letter())) {
+            if (same != null && !same.point().value().equals(value) && !reasons.containsKey(same.letter())) {
                 conflicts++;
                 reasons.put(
                         same.letter(),
