@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replay {
     private static final int MAX_IN_FLIGHT = 32;
+    private static final int BATCH_ROWS = 100;
 
     private final Store store;
     private final Function<byte @Nullable [], List<Point>> mapping;
@@ -84,7 +86,7 @@ final class Replay {
                         one -> new Place(one.point().metric(), one.point().bucket())))
                 .forEach((place, all) -> {
                     boolean versioned = layouts.of(place.metric()).identity() != null;
-                    write(versioned || overwrite ? all : notStored(place.metric(), all));
+                    write(versioned || overwrite ? all : notStored(place.metric(), all), BATCH_ROWS);
                     if (versioned) {
                         store.removeSuperseded(place.metric(), place.bucket());
                     }
@@ -140,18 +142,30 @@ final class Replay {
         return List.copyOf(missing.values());
     }
 
-    /** One by one, so that a point that the store refuses only keeps its own letter open. */
-    private void write(List<Candidate> all) {
-        for (int from = 0; from < all.size(); from += MAX_IN_FLIGHT) {
-            Map<Candidate, CompletionStage<Void>> writes = new LinkedHashMap<>();
-            for (Candidate one : all.subList(from, Math.min(all.size(), from + MAX_IN_FLIGHT))) {
-                writes.put(one, store.write(List.of(one.point())));
+    private void write(List<Candidate> all, int batchRows) {
+        List<List<Candidate>> batches =
+                all.stream().collect(Collectors.groupingBy(one -> one.point().series())).values().stream()
+                        .flatMap(series -> parts(series, batchRows).stream())
+                        .toList();
+        for (List<List<Candidate>> round : parts(batches, MAX_IN_FLIGHT)) {
+            List<CompletionStage<Void>> writes = round.stream()
+                    .map(batch ->
+                            store.write(batch.stream().map(Candidate::point).toList()))
+                    .toList();
+            for (int i = 0; i < round.size(); i++) {
+                await(round.get(i), writes.get(i));
             }
-            writes.forEach(this::await);
         }
     }
 
-    private void await(Candidate one, CompletionStage<Void> write) {
+    private static <T> List<List<T>> parts(List<T> all, int size) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+                .toList();
+    }
+
+    /** A refused batch is written point by point, so that only the letters of refused points stay open. */
+    private void await(List<Candidate> batch, CompletionStage<Void> write) {
         try {
             write.toCompletableFuture().join();
         } catch (CompletionException e) {
@@ -161,7 +175,11 @@ final class Replay {
             if (failure.kind() != StoreException.Kind.REFUSED) {
                 throw failure;
             }
-            reasons.putIfAbsent(one.letter(), String.valueOf(failure.getMessage()));
+            if (batch.size() > 1) {
+                write(batch, 1);
+            } else {
+                reasons.putIfAbsent(batch.get(0).letter(), String.valueOf(failure.getMessage()));
+            }
         }
     }
 }
