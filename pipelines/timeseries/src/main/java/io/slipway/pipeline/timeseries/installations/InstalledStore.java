@@ -47,7 +47,7 @@ public final class InstalledStore {
     private static String choose(String name, Set<String> installed) {
         if (installed.isEmpty()) {
             throw new IllegalArgumentException(
-                    "there is no pipeline that this program may see; 'slipway package install timeseries' installs one");
+                    "this program sees no pipeline; 'slipway package install timeseries' installs one");
         }
         List<String> fitting = installed.stream()
                 .filter(id -> name.isEmpty()
