@@ -53,6 +53,11 @@
   reason: There are more packages, and newer releases with other descriptions.
 - from: [0.1.0, 0.2.0]
   cli: [old, new]
+  examples: package search
+  facts: ['^\+ out: spark-connect ']
+  reason: The package is new.
+- from: [0.1.0, 0.2.0]
+  cli: [old, new]
   examples: health --json
   facts: ['^\+ .*/Units/(PrettyName|Title|UnitName) ', /Units/length]
   reason: More components report their health.
