@@ -10,7 +10,7 @@ import java.util.List;
 import org.xerial.snappy.Snappy;
 
 /**
- * Writes {@code prometheus.ReadResponse} as one block of Snappy, without holding it in memory. A block is its length and
+ * Writes {@code prometheus.ReadResponse} as one block of Snappy, piece by piece. A block is its length and
  * then elements that only refer backwards, so the elements of separately compressed pieces can follow each other.
  *
  * @param results the series of each query

@@ -29,7 +29,7 @@ public final class RemoteReadApi implements Endpoint {
     /** The path. */
     public static final String PATH = "/api/v1/read";
 
-    /** Is 1 at the end of any range. To a rule a failed read looks like no data, so it needs a series that is certain. */
+    /** Is 1 at the end of any range. To a rule a failed read looks like no data, so it needs a sure series. */
     private static final String READABLE = "timeseries_readable";
 
     private static final String PIPELINE = "pipeline";
