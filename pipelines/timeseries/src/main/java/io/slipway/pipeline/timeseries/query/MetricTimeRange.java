@@ -25,7 +25,7 @@ record MetricTimeRange(long startMs, long endMs) {
      * Returns the time range of {@code metric}, or null if it has no points. Reads at most {@code maxPoints} points at
      * once.
      */
-    static @Nullable MetricTimeRange of(History history, String metric, int maxPoints) {
+    static @Nullable MetricTimeRange of(History history, String metric, int maxPoints, Runnable checkpoint) {
         List<Bucket> buckets = new ArrayList<>(history.buckets(metric, Selection.ALL));
         Predicate<Bucket> isEmpty =
                 bucket -> !history.scan(metric, Selection.ALL.in(bucket)).hasNext();
@@ -38,7 +38,7 @@ record MetricTimeRange(long startMs, long endMs) {
         if (buckets.isEmpty()) {
             return null;
         }
-        var search = new Search(history, metric, maxPoints);
+        var search = new Search(history, metric, maxPoints, checkpoint);
         Bucket first = buckets.get(0);
         Bucket last = buckets.get(buckets.size() - 1);
         Sample inFirst = search.read(first.startMs(), first.startMs() + Bucket.LENGTH_MS - 1);
@@ -50,13 +50,14 @@ record MetricTimeRange(long startMs, long endMs) {
     /** Points of a time range, all of them if {@code complete}. */
     private record Sample(int points, boolean complete, long firstMs, long lastMs) {}
 
-    private record Search(History history, String metric, int maxPoints) {
+    private record Search(History history, String metric, int maxPoints, Runnable checkpoint) {
         Sample read(long startMs, long endMs) {
             int points = 0;
             var times = new LongSummaryStatistics();
             Cursor chunks = history.scan(metric, new Selection(startMs, endMs, Selection.ANY_SERIES));
             while (points <= maxPoints && chunks.hasNext()) {
-                Chunk chunk = chunks.next();
+                checkpoint.run();
+Chunk chunk = chunks.next();
                 times.accept(chunk.firstMs());
                 times.accept(chunk.lastMs());
                 points += chunk instanceof Chunk.Unpacked read ? read.points().size() : 1;

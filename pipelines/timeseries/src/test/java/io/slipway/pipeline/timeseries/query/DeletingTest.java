@@ -43,7 +43,7 @@ class DeletingTest {
                 .isEqualTo(204);
 
         assertThat(MetricTimeRange.of(
-                        new History(store.storage(), store.metricNames(), History.Stamp.START), "m", 1000))
+                        new History(store.storage(), store.metricNames(), History.Stamp.START), "m", 1000, () -> {}))
                 .isEqualTo(new MetricTimeRange(5, 5));
     }
 
