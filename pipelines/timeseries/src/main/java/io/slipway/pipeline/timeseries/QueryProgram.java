@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries;
 
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -34,7 +35,7 @@ public final class QueryProgram {
     private static void run(Program program, Settings settings) throws InterruptedException {
         WebServer.Address address = WebServer.Address.from(settings, 7180);
         Placement placement = Placement.from(settings, System.getenv());
-        int maxPoints = settings.number("MAX_POINTS", 1_000_000, 1, Integer.MAX_VALUE);
+        int maxPoints = settings.number("MAX_POINTS", Allowance.DEFAULT_VALUES, 1, Integer.MAX_VALUE);
         int timeoutSeconds = settings.number("QUERY_TIMEOUT_SECONDS", Queries.DEFAULT_TIMEOUT_SECONDS, 1, 86_400);
         var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
         var api = new AtomicReference<@Nullable DataApi>();

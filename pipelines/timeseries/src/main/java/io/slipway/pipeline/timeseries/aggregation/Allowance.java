@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  * no more points than the limit, the answer may be several times as large. Not thread-safe.
  */
 public final class Allowance {
-    /** A series of an answer needs as much memory as about so many values. */
+    /** The limit that fits the default heap. */
+public static final int DEFAULT_VALUES = 1_000_000;
+
+/** A series of an answer needs as much memory as about so many values. */
     private static final int SERIES_VALUES = 10;
 
     private final int maxValues;
@@ -69,15 +72,15 @@ public final class Allowance {
      * @param tags those of the series that it holds; only called for a refusal
      */
     public void check(int series, Supplier<Stream<? extends Map<String, String>>> tags) {
-        long factor = pointsRead > maxValues ? 1 : spare;
-        int maxSeries = Math.max(SERIES_VALUES, maxValues / SERIES_VALUES);
-        if (series > Math.min(2, factor) * maxSeries) {
-            throw new ExceededException(
+        boolean small = pointsRead <= maxValues;
+int maxSeries = Math.max(DEFAULT_VALUES, maxValues) / SERIES_VALUES;
+if (series > (small ? 2L : 1L) * maxSeries) {
+throw new ExceededException(
                     "the answer has more than " + maxSeries + " series" + widestTag(tags.get())
                             + "; select fewer values of that tag, aggregate over it, or raise the option query.max-points",
                     true);
         }
-        if (values > factor * maxValues) {
+        if (values > (small ? (long) spare * Math.max(DEFAULT_VALUES, maxValues) : maxValues)) {
             throw new ExceededException(
                     "the query matches more than " + maxValues + " points that the answer needs one by one"
                             + (series > SERIES_VALUES

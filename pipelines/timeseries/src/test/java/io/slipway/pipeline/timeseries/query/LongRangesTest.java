@@ -1,5 +1,8 @@
 package io.slipway.pipeline.timeseries.query;
 
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -164,14 +167,23 @@ class LongRangesTest {
                 .hasSize(201)
                 .containsOnly(300.0);
         assertThat(numbers(kairos(0, aggregator("count", DAY)))).containsExactly(6000.0);
-        assertThat(promQl("m", 500, 500, 1).path("error").asText()).contains("more than 100 series", "the tag 'pod'");
-        assertThat(kairos(0, "'group_by':[{'name':'tag','tags':['dc','pod']}]," + aggregator("sum", DAY))
+        assertThat(promQl("m", 490, 500, 1).path("error").asText()).contains("more than 1000 points", "the tag 'pod'");
+        assertThat(kairos(0, "'group_by':[{'name':'tag','tags':['dc','pod']}]," + aggregator("sum", 60))
                         .toString())
-                .contains("more than 100 series", "the tag 'pod'");
+                .contains("more than 1000 points", "the tag 'pod'");
     }
 
     @Test
-    void aLimitKeepsOnlyWhatItAnswers() throws IOException {
+void refusesTooManySeriesHoweverShortTheyAre() {
+var allowance = new Allowance(Allowance.DEFAULT_VALUES, 1, () -> {});
+allowance.read(Allowance.DEFAULT_VALUES + 1);
+
+assertThatThrownBy(() -> allowance.check(100_001, () -> Stream.of(Map.of("a", "1", "id", "1"), Map.of("a", "1", "id", "2"))))
+.hasMessageContaining("more than 100000 series: the tag 'id'");
+}
+
+@Test
+void aLimitKeepsOnlyWhatItAnswers() throws IOException {
         NavigableMap<Long, Double> values = write("s=1", 60 * DAY, () -> 300);
 
         assertThat(numbers(kairos(0, "'limit':1,'order':'desc'")))

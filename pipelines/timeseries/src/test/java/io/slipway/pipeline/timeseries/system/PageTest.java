@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(Need.CHROMIUM)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class PageTest {
-    private static final int MAX_POINTS = 240;
+    private static final int MAX_POINTS = 100;
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
 
     @TempDir
