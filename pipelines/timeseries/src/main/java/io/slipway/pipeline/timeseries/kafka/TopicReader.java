@@ -8,8 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -84,25 +87,27 @@ public final class TopicReader implements AutoCloseable {
         return find(admin.describeTopics(List.of(topic)).allTopicNames())
                 .map(all -> all.get(topic))
                 .map(found -> {
-                    List<TopicPartition> partitions = IntStream.range(
-                                    0, found.partitions().size())
-                            .mapToObj(number -> new TopicPartition(topic, number))
-                            .toList();
-                    try {
-                        Map<TopicPartition, Long> starts = consumer().beginningOffsets(partitions);
-                        Map<TopicPartition, Long> ends = consumer().endOffsets(partitions);
-                        return new Contents(
-                                found.topicId().toString(),
-                                partitions.stream()
-                                        .map(one -> new Span(
-                                                one.partition(),
-                                                starts.getOrDefault(one, 0L),
-                                                ends.getOrDefault(one, 0L)))
-                                        .toList());
-                    } catch (KafkaException e) {
-                        throw failure(e);
-                    }
+                    List<Long> starts = offsets(found, OffsetSpec.earliest());
+                    List<Long> ends = offsets(found, OffsetSpec.latest());
+                    return new Contents(
+                            found.topicId().toString(),
+                            IntStream.range(0, ends.size())
+                                    .mapToObj(number -> new Span(number, starts.get(number), ends.get(number)))
+                                    .toList());
                 });
+    }
+
+    /** Not by the consumer, which logs a warning for each partition that it does not read. */
+    private List<Long> offsets(TopicDescription topic, OffsetSpec which) {
+        List<TopicPartition> partitions = IntStream.range(0, topic.partitions().size())
+                .mapToObj(number -> new TopicPartition(topic.name(), number))
+                .toList();
+        var answers = admin.listOffsets(partitions.stream().collect(Collectors.toMap(one -> one, one -> which)));
+        return partitions.stream()
+                .map(one -> find(answers.partitionResult(one))
+                        .orElseThrow(() -> failure(new KafkaException("there is no partition " + one)))
+                        .offset())
+                .toList();
     }
 
     /** The first messages of a span, as many as one fetch has. Empty only if the span has none. */

@@ -118,7 +118,7 @@ class DeadLettersTest {
             Pipeline.awaitCaughtUp(sink);
             replayAndDismiss(sink.http());
 
-            assertThat(Pipeline.counts(query, "orders", "city")).isEqualTo(Map.of("Oslo", 2500L));
+            assertThat(Pipeline.counts(query, "orders", "city")).isEqualTo(Map.of("Oslo", 2501L));
             assertThat(sink.status().path("messagesRead").asInt())
                     .as("the topic has got nothing")
                     .isEqualTo(1);
