@@ -70,9 +70,9 @@ record ConvertPlan(StorageKeeper keeper, Supplier<List<Installation>> others, Ma
         }
         List<String> names = others.get().stream().map(Installation::name).toList();
         if (!names.isEmpty()) {
-            throw new IllegalStateException(
-                    "the keyspace is shared with " + String.join(", ", names)
-                            + ", whose programs may know no chunks; when each is updated or uninstalled, start the plan with -p force=true");
+            throw new IllegalStateException("the keyspace is shared with " + String.join(", ", names)
+                    + ", whose programs may know no chunks; when each is updated or uninstalled,"
+                    + " start the plan with -p force=true");
         }
     }
 
@@ -90,7 +90,8 @@ record ConvertPlan(StorageKeeper keeper, Supplier<List<Installation>> others, Ma
         conversion.dropRows();
         keeper.review();
         return hadRows
-                ? "found every row in the chunks, and dropped the old tables; Cassandra's plan clear-snapshots frees their space"
+                ? "found every row in the chunks, and dropped the old tables; Cassandra's plan"
+                        + " clear-snapshots frees their space"
                 : "there are no rows";
     }
 

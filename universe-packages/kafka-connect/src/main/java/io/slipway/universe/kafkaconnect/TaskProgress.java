@@ -53,8 +53,8 @@ record TaskProgress(long records, String waiting, Duration pause) {
     }
 
     /**
-     * A quiet source looks like one that hangs, unless it commits heartbeats in its PostgreSQL. Then its offset must move.
-     * Its records only tell during a snapshot: afterwards it sends heartbeats to Kafka even if it reads nothing.
+     * A quiet source looks like one that hangs, unless it commits heartbeats in its PostgreSQL. Then its offset must
+     * move. Its records only tell during a snapshot: afterwards it sends heartbeats to Kafka even if it reads nothing.
      */
     static TaskProgress ofSource(long written, long unwritten, Json settings, Supplier<List<Json>> offsets) {
         String waiting = unwritten > 0 ? "Kafka has taken none of its records" : "";

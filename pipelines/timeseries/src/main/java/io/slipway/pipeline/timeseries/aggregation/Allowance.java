@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  */
 public final class Allowance {
     /** The limit that fits the default heap. */
-public static final int DEFAULT_VALUES = 1_000_000;
+    public static final int DEFAULT_VALUES = 1_000_000;
 
-/** A series of an answer needs as much memory as about so many values. */
+    /** A series of an answer needs as much memory as about so many values. */
     private static final int SERIES_VALUES = 10;
 
     private final int maxValues;
@@ -73,11 +73,12 @@ public static final int DEFAULT_VALUES = 1_000_000;
      */
     public void check(int series, Supplier<Stream<? extends Map<String, String>>> tags) {
         boolean small = pointsRead <= maxValues;
-int maxSeries = Math.max(DEFAULT_VALUES, maxValues) / SERIES_VALUES;
-if (series > (small ? 2L : 1L) * maxSeries) {
-throw new ExceededException(
+        int maxSeries = Math.max(DEFAULT_VALUES, maxValues) / SERIES_VALUES;
+        if (series > (small ? 2L : 1L) * maxSeries) {
+            throw new ExceededException(
                     "the answer has more than " + maxSeries + " series" + widestTag(tags.get())
-                            + "; select fewer values of that tag, aggregate over it, or raise the option query.max-points",
+                            + "; select fewer values of that tag, aggregate over it, or raise the option"
+                            + " query.max-points",
                     true);
         }
         if (values > (small ? (long) spare * Math.max(DEFAULT_VALUES, maxValues) : maxValues)) {
@@ -86,7 +87,8 @@ throw new ExceededException(
                             + (series > SERIES_VALUES
                                     ? ", in " + series + " series or more" + widestTag(tags.get())
                                     : "")
-                            + "; aggregate over longer intervals, query a shorter time or fewer series, or raise the option"
+                            + "; aggregate over longer intervals, query a shorter time or fewer series,"
+                            + " or raise the option"
                             + " query.max-points (MAX_POINTS)",
                     false);
         }
@@ -97,7 +99,8 @@ throw new ExceededException(
         if (points > maxValues) {
             throw new ExceededException(
                     "one range has more than " + maxValues
-                            + " points, which its function needs at once; use a shorter range, or raise the option query.max-points",
+                            + " points, which its function needs at once; use a shorter range, or raise"
+                            + " the option query.max-points",
                     false);
         }
     }

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 
 /**
  * The roll-ups of a metric for one length of intervals: metrics such as {@code power:avg_1h}, with one point at the
- * start of each interval. The count is written last, so an interval that has one is complete. The end of a series at the
- * time of a count says that the user has deleted this interval from the metric.
+ * start of each interval. The count is written last, so an interval that has one is complete. The end of a series at
+ * the time of a count says that the user has deleted this interval from the metric.
  */
 public record RollUps(String metric, long intervalMs) {
     private static final Pattern LABEL = Pattern.compile("([1-9]\\d{0,3})([mhd])");

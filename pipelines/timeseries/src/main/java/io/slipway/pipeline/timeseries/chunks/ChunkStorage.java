@@ -177,9 +177,9 @@ public final class ChunkStorage implements Storage {
             Changes changes = Changes.read(tables, manifest, versions, filter, weightLeft);
             weightLeft -= changes.weight();
             if (weightLeft < 0) {
-                throw StoreException.retry(
-                        "metric " + manifest.track().metric()
-                                + " has too many points that are not compacted yet; try again later, and see whether the app schema runs");
+                throw StoreException.retry("metric " + manifest.track().metric()
+                        + " has too many points that are not compacted yet; try again later, and"
+                        + " see whether the app schema runs");
             }
             replayed.computeIfAbsent(manifest.bucket(), bucket -> new ArrayList<>())
                     .add(versions);

@@ -9,8 +9,8 @@ import java.util.List;
  * Removes the parts of the log and the segments that others have replaced, and what interrupted compactions have left.
  * It can stop anywhere. Thread-safe.
  *
- * @param keep how long replaced data stays. Queries may still read it; and a backup copies nodes and tables at different
- *     times, so that it can have a segment without its blocks. Such a segment is dropped here and made again
+ * @param keep how long replaced data stays. Queries may still read it; and a backup copies nodes and tables at
+ *     different times, so that it can have a segment without its blocks. Such a segment is dropped here and made again
  */
 record Cleaner(ChunkTables tables, InstantSource clock, Duration keep) {
     /** After this time, a segment that is not ready counts as abandoned. */

@@ -17,8 +17,8 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 
 /**
- * Converts a keyspace from rows to chunks while it is used: {@link #copy}, {@link #verify}, {@link #dropRows}. Each step
- * can be interrupted and repeated. Not thread-safe.
+ * Converts a keyspace from rows to chunks while it is used: {@link #copy}, {@link #verify}, {@link #dropRows}. Each
+ * step can be interrupted and repeated. Not thread-safe.
  *
  * @param store uses the other three
  */
@@ -31,7 +31,9 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
 
     private record Place(Track track, Bucket bucket) {}
 
-    /** Copies the buckets that are not copied yet, and then makes all programs use chunks. Returns the points copied. */
+    /**
+     * Copies the buckets that are not copied yet, and then makes all programs use chunks. Returns the points copied.
+     */
     public long copy(Progress progress) {
         if (format() == StorageFormat.CHUNKS) {
             return 0;

@@ -57,7 +57,7 @@ record MetricTimeRange(long startMs, long endMs) {
             Cursor chunks = history.scan(metric, new Selection(startMs, endMs, Selection.ANY_SERIES));
             while (points <= maxPoints && chunks.hasNext()) {
                 checkpoint.run();
-Chunk chunk = chunks.next();
+                Chunk chunk = chunks.next();
                 times.accept(chunk.firstMs());
                 times.accept(chunk.lastMs());
                 points += chunk instanceof Chunk.Unpacked read ? read.points().size() : 1;

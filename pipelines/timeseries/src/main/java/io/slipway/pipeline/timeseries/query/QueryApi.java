@@ -205,7 +205,8 @@ public final class QueryApi implements Endpoint {
         if (metric.isEmpty()) {
             throw new RequestException(400, List.of("the parameter metric is missing, expected /extent?metric=NAME"));
         }
-        MetricTimeRange extent = MetricTimeRange.of(history(), metric, Math.min(maxPoints, EXTENT_POINTS), request.checkpoint());
+        MetricTimeRange extent =
+                MetricTimeRange.of(history(), metric, Math.min(maxPoints, EXTENT_POINTS), request.checkpoint());
         return Response.json(200, extent == null ? Map.of() : Map.of("start", extent.startMs(), "end", extent.endMs()));
     }
 

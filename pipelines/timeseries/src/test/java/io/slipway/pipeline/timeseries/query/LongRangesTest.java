@@ -1,12 +1,11 @@
 package io.slipway.pipeline.timeseries.query;
 
-import io.slipway.pipeline.timeseries.aggregation.Allowance;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.aggregation.Allowance;
 import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -38,6 +37,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -174,16 +174,17 @@ class LongRangesTest {
     }
 
     @Test
-void refusesTooManySeriesHoweverShortTheyAre() {
-var allowance = new Allowance(Allowance.DEFAULT_VALUES, 1, () -> {});
-allowance.read(Allowance.DEFAULT_VALUES + 1);
+    void refusesTooManySeriesHoweverShortTheyAre() {
+        var allowance = new Allowance(Allowance.DEFAULT_VALUES, 1, () -> {});
+        allowance.read(Allowance.DEFAULT_VALUES + 1);
 
-assertThatThrownBy(() -> allowance.check(100_001, () -> Stream.of(Map.of("a", "1", "id", "1"), Map.of("a", "1", "id", "2"))))
-.hasMessageContaining("more than 100000 series: the tag 'id'");
-}
+        assertThatThrownBy(() -> allowance.check(
+                        100_001, () -> Stream.of(Map.of("a", "1", "id", "1"), Map.of("a", "1", "id", "2"))))
+                .hasMessageContaining("more than 100000 series: the tag 'id'");
+    }
 
-@Test
-void aLimitKeepsOnlyWhatItAnswers() throws IOException {
+    @Test
+    void aLimitKeepsOnlyWhatItAnswers() throws IOException {
         NavigableMap<Long, Double> values = write("s=1", 60 * DAY, () -> 300);
 
         assertThat(numbers(kairos(0, "'limit':1,'order':'desc'")))
