@@ -16,6 +16,7 @@ import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -58,6 +59,7 @@ final class CassandraChunkTables implements ChunkTables {
     private final Cql cql;
     private final long writer = UUID.randomUUID().getLeastSignificantBits();
     private final boolean exist;
+    private final BoundedClock clock = new BoundedClock(InstantSource.system(), System::nanoTime);
     private CompletableFuture<State> lastRead = CompletableFuture.completedFuture(ONLY_ROWS);
     private boolean readWaits;
 
@@ -69,6 +71,11 @@ final class CassandraChunkTables implements ChunkTables {
     /** Whether they existed at the start. The batch program also runs on the tables of an earlier release. */
     boolean exist() {
         return exist;
+    }
+
+    /** The time for versions and segments. */
+    InstantSource clock() {
+        return clock;
     }
 
     /** Callers that come during a read share the next one. */
@@ -83,10 +90,16 @@ final class CassandraChunkTables implements ChunkTables {
 
     private synchronized CompletableFuture<State> readState() {
         readWaits = false;
-        return cql.start("SELECT format, sealed FROM %s.storage WHERE part = 0", PreparedStatement::bind)
+        return cql.start(
+                        "SELECT format, sealed, toTimestamp(now()) FROM %s.storage WHERE part = 0",
+                        PreparedStatement::bind)
                 .thenApply(result -> {
                     Row row = result.one();
-                    return row == null ? ONLY_ROWS : new State(FORMATS.get(row.getInt(0)), row.getLong(1));
+                    if (row == null) {
+                        return ONLY_ROWS;
+                    }
+                    clock.observe(Objects.requireNonNull(row.getInstant(2)));
+                    return new State(FORMATS.get(row.getInt(0)), row.getLong(1));
                 });
     }
 

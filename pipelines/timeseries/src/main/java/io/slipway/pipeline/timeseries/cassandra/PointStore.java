@@ -56,7 +56,7 @@ public final class PointStore implements Store, AutoCloseable {
         tables = new CassandraChunkTables(cql);
         chunks = new ChunkStorage(
                 tables,
-                InstantSource.system(),
+                tables.clock(),
                 () -> UUID.randomUUID().getLeastSignificantBits(),
                 compactions,
                 ChunkStorage.LOG_WEIGHT);

@@ -57,7 +57,7 @@ public final class PointRemover {
         }
     }
 
-    /** Deletes all points of a selection. Roll-ups that begin in it keep only their own names. */
+    /** Deletes all points of a selection. Roll-ups that lie wholly in it keep only their own names. */
     void remove(String metric, Selection selection) {
         metrics.add(metric);
         store.delete(metric, selection.startMs(), selection.endMs(), selection.filter());
@@ -65,18 +65,14 @@ public final class PointRemover {
         List<Point> ends = new ArrayList<>();
         for (RollUps rollUps : RollUps.of(metric, store.metricNames())) {
             String counts = rollUps.name(RollUps.Part.COUNT);
-            store.read(
-                    counts,
-                    selection.startMs(),
-                    selection.endMs(),
-                    selection.filter(),
-                    (series, detail, atMs, value) -> {
-                        if (ends.size() == BATCH) {
-                            writer.writeEnds(ends);
-                            ends.clear();
-                        }
-                        return ends.add(new Point(counts, series, atMs, Value.of(0)));
-                    });
+            long lastStartMs = selection.endMs() - rollUps.intervalMs() + 1;
+            store.read(counts, selection.startMs(), lastStartMs, selection.filter(), (series, detail, atMs, value) -> {
+                if (ends.size() == BATCH) {
+                    writer.writeEnds(ends);
+                    ends.clear();
+                }
+                return ends.add(new Point(counts, series, atMs, Value.of(0)));
+            });
         }
         writer.writeEnds(ends);
     }

@@ -232,6 +232,10 @@ class LongRangesTest {
         write("s=1", 3 * DAY, () -> 3600);
         expire("m=30d/1d");
 
+        new PointRemover(store).remove("m", new Selection(0, DAY * 1000 + 10, Selection.ANY_SERIES));
+        assertThat(numbers(kairos(0, aggregator("count", DAY))))
+                .as("a part of an interval takes nothing")
+                .containsExactly(24.0, 24.0);
         kairos.respond(new Request("DELETE", "/api/v1/metric/m", Map.of(), new byte[0]));
 
         assertThat(numbers(kairos(0, aggregator("count", DAY)))).isEmpty();
