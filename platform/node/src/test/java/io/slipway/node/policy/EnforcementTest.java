@@ -334,8 +334,10 @@ class EnforcementTest {
                     .send(HttpRequest.json("POST", route + "?dryRun=true", rendered))
                     .join();
             assertThat(answer.status()).as(name + ": " + answer.text()).isLessThan(300);
-            assertThat(userOf(run(ADMIN, "/own-" + name, ",'labels':{'DCOS_PACKAGE_NAME':'" + name + "'}")))
-                    .isEqualTo("team-own-" + name);
+            // The master knows by name only the packages that were released without the label.
+            String label = name.equals("spark-connect") ? ",'SLIPWAY_CONFINED':'true'" : "";
+            String labels = ",'labels':{'DCOS_PACKAGE_NAME':'" + name + "'" + label + "}";
+            assertThat(userOf(run(ADMIN, "/own-" + name, labels))).isEqualTo("team-own-" + name);
         }
     }
 
