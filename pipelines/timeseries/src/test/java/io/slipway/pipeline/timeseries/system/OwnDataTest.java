@@ -139,11 +139,14 @@ class OwnDataTest {
     /** Old points are replaced by a point for each day and site, or removed; other metrics stay. */
     private static void expires(Pipeline pipeline, ProgramProcess query) throws Exception {
         pipeline.with("RETENTION", "power=30d/1d,weather=30d").start("SchemaProgram");
-        query.await("old points are gone", Pipeline.LONG, () -> {
-            long left = sum(Pipeline.counts(query, "power", "site"));
-            return left <= 30 * 200
-                    && Pipeline.counts(query, "weather", "place.city").isEmpty();
-        });
+        // Metrics expire in the order of their names.
+        query.await(
+                "old points are gone",
+                Pipeline.LONG,
+                () -> Pipeline.counts(query, "weather", "place.city").isEmpty());
+        assertThat(sum(Pipeline.counts(query, "power", "site")))
+                .as("the name covers the roll-ups")
+                .isEqualTo(ROWS);
         long days = exported(query, "power:count_1d") / 10;
         assertThat(days).as("one more if midnight has passed").isBetween(70L, 71L);
         assertThat(exported(query, "power")).isEqualTo(ROWS - days * 200);
