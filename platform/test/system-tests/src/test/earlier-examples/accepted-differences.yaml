@@ -7,7 +7,7 @@
 - from: [0.1.0, 0.2.0]
   cli: [old, new]
   examples: package describe
-  facts: ['out: Versions ', 'out/releaseVersion', '^\+ out: backup\.ca ', '/v2AppMustacheTemplate ']
+  facts: ['out: Versions ', 'out/releaseVersion', '^\+ out: backup\.ca ', '^\+ out: metrics\.enabled ', '/v2AppMustacheTemplate ']
   reason: The packages have new releases, with more options and labels.
 - from: [0.1.0, 0.2.0]
   cli: [old, new]
