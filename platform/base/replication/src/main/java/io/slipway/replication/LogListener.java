@@ -20,6 +20,9 @@ public interface LogListener {
     /** Applies records that this process did not append itself in the present term. */
     void committed(List<byte[]> records);
 
+    /** The state is no longer older than the leader's was a moment ago. Only called when somebody waits for that. */
+    default void caughtUp() {}
+
     /**
      * Captures the state with everything appended and committed so far. The supplier is called later on a thread of the
      * log, while the component continues. May be called while appends are in flight: the log uses the state once they

@@ -140,6 +140,11 @@ public final class MeasuredLog implements ReplicatedLog {
         }
 
         @Override
+        public void caughtUp() {
+            listener.caughtUp();
+        }
+
+        @Override
         public void following() {
             leads.set(false);
             listener.following();

@@ -59,6 +59,9 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
         /** This process has lost leadership; state that only a leader needs must be dropped. */
         void following();
 
+        /** See {@link LogListener#caughtUp}. Readers on other threads must see the state from now on. */
+        default void caughtUp() {}
+
         /** The log has failed; the process should exit. */
         void failed(LogException cause);
     }
@@ -264,6 +267,11 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
         }
         term = newTerm;
         listener.leading(core);
+    }
+
+    @Override
+    public void caughtUp() {
+        listener.caughtUp();
     }
 
     @Override

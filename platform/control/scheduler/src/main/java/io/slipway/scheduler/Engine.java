@@ -300,6 +300,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     }
 
     @Override
+    public void caughtUp() {
+        refreshOnFollower();
+    }
+
+    @Override
     public void following() {
         leading = false;
         inTerm(Term::end);

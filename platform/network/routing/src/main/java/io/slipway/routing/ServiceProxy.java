@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Sends requests for {@code /service/NAME/...} to the app that has this service name, by the rules of {@link
@@ -38,17 +39,25 @@ public final class ServiceProxy implements HttpHandler {
 
     private final RouteTable routes;
     private final ServiceAccess access;
+    private final Supplier<CompletableFuture<Boolean>> caughtUp;
     private final boolean secure;
 
     /**
      * Follows a feed.
      *
      * @param access who may use services
+     * @param caughtUp whether the feed and the users are complete; not while a master reads its log
      * @param secure whether clients use TLS
      */
-    public ServiceProxy(EndpointFeed feed, ServiceAccess access, Clock clock, boolean secure) {
+    public ServiceProxy(
+            EndpointFeed feed,
+            ServiceAccess access,
+            Supplier<CompletableFuture<Boolean>> caughtUp,
+            Clock clock,
+            boolean secure) {
         this.routes = new RouteTable(clock);
         this.access = access;
+        this.caughtUp = caughtUp;
         this.secure = secure;
         feed.subscribe(routes);
     }
@@ -70,7 +79,19 @@ public final class ServiceProxy implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedFuture(respond(request));
+        CompletableFuture<Boolean> complete = caughtUp.get();
+        boolean certain = complete.getNow(false);
+        HttpResponse response = respond(request);
+        return certain || !(response instanceof HttpResponse.Full own && own.status() / 100 == 4)
+                ? CompletableFuture.completedFuture(response)
+                : complete.thenApply(now -> now ? respond(request) : notYet());
+    }
+
+    /** Clients such as Prometheus drop their data after a 4xx, and repeat it after this. */
+    private static HttpResponse notYet() {
+        HttpResponse response = HttpResponse.message(
+                503, "this master does not know all services and users yet; try again in a moment");
+        return response.withHeaders(response.headers().with("Retry-After", "1"));
     }
 
     private HttpResponse respond(HttpRequest request) {

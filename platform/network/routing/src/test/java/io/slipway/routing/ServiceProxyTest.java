@@ -29,8 +29,9 @@ class ServiceProxyTest {
     private final TestFeed feed = new TestFeed().put(app(), ready("h"));
     private final List<String> checked = new ArrayList<>();
     private ServiceAccess.Decision decision = new ServiceAccess.Decision.Allowed(Headers.of("Accept", "*/*"));
+    private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(true);
     private final ServiceProxy services =
-            new ServiceProxy(feed.publisher, new TestAccess(), new SimulatedTime(), false);
+            new ServiceProxy(feed.publisher, new TestAccess(), () -> caughtUp, new SimulatedTime(), false);
 
     /** Decides as the test says. */
     private final class TestAccess implements ServiceAccess {
@@ -117,6 +118,26 @@ class ServiceProxyTest {
         HttpResponse.Full response = (HttpResponse.Full) ask("GET", "/service/not/");
         assertThat(response.status()).isEqualTo(404);
         assertThat(response.text()).isEqualTo("404 Not Found: service not found.");
+    }
+
+    @Test
+    void aMasterThatReadsItsLogRefusesNothingForGood() {
+        caughtUp = CompletableFuture.completedFuture(false);
+        assertThat(backend()).hasHost("h");
+        HttpResponse unknown = ask("POST", "/service/not/write");
+        assertThat(unknown.status()).isEqualTo(503);
+        assertThat(unknown.headers().first("Retry-After")).contains("1");
+        decision = new ServiceAccess.Decision.Denied(HttpResponse.message(401, "unknown token"));
+        assertThat(ask("POST", "/service/web/write").status()).isEqualTo(503);
+    }
+
+    @Test
+    void aRefusalWaitsForWhatIsBeingApplied() {
+        caughtUp = new CompletableFuture<>();
+        var answer = services.handle(HttpRequest.of("POST", "/service/late/write", Headers.NONE, new byte[0]));
+        feed.put(app(ServiceLabels.NAME, "late"), ready("h"));
+        caughtUp.complete(true);
+        assertThat(answer.toCompletableFuture().join()).isInstanceOf(HttpResponse.Relay.class);
     }
 
     @Test

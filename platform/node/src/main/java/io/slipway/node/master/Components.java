@@ -344,6 +344,7 @@ public final class Components {
                 shared.scheduler().endpoints(),
                 new ServiceAuthorization(
                         shared.auth().visitors(), pages, shared.secrets()::find, new ServiceShares(shared)::of),
+                base.raft()::caughtUp,
                 base.process().clock(),
                 base.config().tls().isPresent());
         if (shared.auth().isOn()) {

@@ -117,7 +117,12 @@ final class CombinedCluster {
                 scheduler,
                 marathon,
                 jobs,
-                new ServiceProxy(scheduler.endpoints(), new Everybody(), context.clock(), false));
+                new ServiceProxy(
+                        scheduler.endpoints(),
+                        new Everybody(),
+                        () -> CompletableFuture.completedFuture(true),
+                        context.clock(),
+                        false));
     }
 
     Optional<Parts> leader() {

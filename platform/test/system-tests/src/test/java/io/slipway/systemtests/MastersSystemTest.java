@@ -298,6 +298,30 @@ class MastersSystemTest {
     }
 
     @Test
+    @Order(3)
+    void aRestartedMasterNeverDeniesThatAServiceExists() {
+        int leader = fleet.awaitLeader();
+        int follower = fleet.other(leader);
+        fleet.master(follower).terminate();
+        String app = """
+    {"id": "/late", "cmd": "true", "instances": 0, "labels":
+     {"DCOS_SERVICE_NAME": "late", "DCOS_SERVICE_SCHEME": "http", "DCOS_SERVICE_PORT_INDEX": "0"}}""";
+        assertThat(fleet.frontDoor(leader).send("POST", "/v2/apps", app).statusCode())
+                .isEqualTo(201);
+
+        fleet.master(follower).start();
+        Slipway.await("the service at the restarted master", SOON, () -> {
+            HttpResponse<String> answer = fleet.frontDoor(follower).send("POST", "/service/late/write", "{}");
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
+            return answer.body().contains("no instance of the service") ? true : null;
+        });
+        Slipway.await(
+                "a final refusal",
+                SOON,
+                () -> fleet.frontDoor(follower).get("/service/none/").statusCode() == 404 ? true : null);
+    }
+
+    @Test
     @Order(4)
     void theLeaderIsAskedToStepDown() {
         AtomicInteger asked = new AtomicInteger();

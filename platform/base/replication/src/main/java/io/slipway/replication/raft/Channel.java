@@ -90,6 +90,14 @@ final class Channel implements LogChannel {
         listenerCalls.call(target -> target.committed(records));
     }
 
+    /** Completes when the component has applied all that it got so far. */
+    CompletableFuture<Boolean> caughtUp() {
+        var done = new CompletableFuture<Boolean>();
+        listenerCalls.call(LogListener::caughtUp);
+        listenerCalls.complete(() -> done.complete(true));
+        return done;
+    }
+
     void leading(long term) {
         listenerCalls.call(target -> {
             leadingTerm = term;

@@ -59,6 +59,10 @@ final class CommitPipeline {
     private @Nullable LogFolder folder;
     private @Nullable RatisMember member;
     private volatile @Nullable StoredLevel level;
+
+    /** Null from when components get an earlier state until somebody finds that they have got the rest. */
+    private volatile @Nullable CompletableFuture<Boolean> caughtUp;
+
     private Position applied = Position.START;
     private long term = -1;
     private boolean delivering = true;
@@ -156,6 +160,7 @@ final class CommitPipeline {
     }
 
     private void deliver(Snapshot snapshot) {
+        caughtUp = null;
         for (Channel channel : channels.values()) {
             channel.restore(snapshot.of(channel.name()));
         }
@@ -164,6 +169,25 @@ final class CommitPipeline {
     /** Completes when this process becomes the leader for the first time; fails if committed entries cannot be read. */
     CompletableFuture<@Nullable Void> ready() {
         return ready;
+    }
+
+    /** See {@link RaftLog#caughtUp}. */
+    CompletableFuture<Boolean> caughtUp() {
+        CompletableFuture<Boolean> known = caughtUp;
+        if (known != null) {
+            return known;
+        }
+        synchronized (lock) {
+            RatisMember of = member;
+            if (of == null || failed || closing || !of.hasBegun() || (term < 0 && !of.isLatest(applied))) {
+                return CompletableFuture.completedFuture(false);
+            }
+            known = channels.values().stream()
+                    .map(Channel::caughtUp)
+                    .reduce(CompletableFuture.completedFuture(true), (one, next) -> one.thenCompose(done -> next));
+            caughtUp = known;
+            return known;
+        }
     }
 
     /** Called on a component's loop. */

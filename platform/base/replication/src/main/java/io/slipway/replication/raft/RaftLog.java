@@ -281,6 +281,14 @@ public final class RaftLog implements ReplicatedLog {
         }
     }
 
+    /**
+     * Whether the components have caught up with a leader since they last went back to a snapshot, which they do at the
+     * start and when this member loses leadership. If true, it completes when they have applied what they got.
+     */
+    public CompletableFuture<Boolean> caughtUp() {
+        return pipeline.caughtUp();
+    }
+
     /** The id of the leader, as far as this member knows; may be outdated. */
     public Optional<String> leader() {
         return membership().leader();

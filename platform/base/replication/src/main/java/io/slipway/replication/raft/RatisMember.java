@@ -33,6 +33,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -241,6 +242,17 @@ final class RatisMember implements AutoCloseable {
     /** The index of the last entry in this member's log, -1 if it is empty. */
     long lastIndex() {
         return division().getRaftLog().getNextIndex() - 1;
+    }
+
+    /** Whether a leader is known, and has not reported a commit after {@code applied}. */
+    boolean isLatest(Position applied) {
+        DivisionInfo info = division().getInfo();
+        RaftPeerId leader = info.getLeaderId();
+        return leader != null
+                && applied.term() == info.getCurrentTerm()
+                && division().getCommitInfos().stream()
+                        .anyMatch(commit -> commit.getServer().getId().equals(leader.toByteString())
+                                && commit.getCommitIndex() <= applied.index());
     }
 
     RaftServer.Division division() {

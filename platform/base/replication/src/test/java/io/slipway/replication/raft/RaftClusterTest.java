@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,30 @@ class RaftClusterTest {
                     .isInstanceOf(CompletionException.class)
                     .hasCauseInstanceOf(NotLeadingException.class);
         }
+    }
+
+    @Test
+    void aMemberHasCaughtUpOnlyWhenItHasWhatItMissed() {
+        cluster.startAll();
+        String first = cluster.awaitLeader();
+        BooleanSupplier caughtUp = () -> cluster.get(first).log().caughtUp().join();
+        assertThat(caughtUp.getAsBoolean()).isTrue();
+
+        cluster.cutOff(first);
+        cluster.append(cluster.awaitLeader(first), "while cut off");
+        cluster.await(() -> !caughtUp.getAsBoolean());
+        cluster.heal();
+        cluster.await(caughtUp);
+        assertThat(cluster.component(first).lines()).containsExactly("while cut off");
+
+        cluster.kill(first);
+        cluster.append(cluster.awaitLeader(), "while down");
+        cluster.cutOff(first);
+        cluster.start(first);
+        assertThat(caughtUp.getAsBoolean()).isFalse();
+        cluster.heal();
+        cluster.await(caughtUp);
+        assertThat(cluster.component(first).lines()).containsExactly("while cut off", "while down");
     }
 
     @Test
