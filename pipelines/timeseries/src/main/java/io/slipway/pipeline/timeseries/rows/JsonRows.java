@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,19 @@ public final class JsonRows implements Closeable {
     /** Parses exactly one value. */
     public static JsonNode parse(byte[] json) throws IOException {
         return JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json);
+    }
+
+    /** Offers the next row unparsed, if it has its own line. Returns whether it was taken; if not, it is still next. */
+    public boolean offerLine(Predicate<LineReader.Line> takes) throws IOException {
+        LineReader.Line line = lines == null ? null : lines.next();
+        if (lines == null || line == null) {
+            return false;
+        }
+        boolean taken = !line.tooLong() && takes.test(line);
+        if (!taken) {
+            lines.unread(List.of(line));
+        }
+        return taken;
     }
 
     /** The next row, or null at the end. */

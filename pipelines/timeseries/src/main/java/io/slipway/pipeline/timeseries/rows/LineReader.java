@@ -1,7 +1,5 @@
 package io.slipway.pipeline.timeseries.rows;
 
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +35,17 @@ public final class LineReader implements Closeable {
         }
     }
 
-    private static final int NONE = -2;
-
     private final InputStream in;
     private final Deque<Line> unreadLines = new ArrayDeque<>();
     private long number;
     private boolean ended;
-    private int lookahead = NONE;
+    private final byte[] buffer = new byte[1 << 16];
+    private int at;
+    private int filled;
 
     /** Reads {@code in}, which is closed with this reader. */
     public LineReader(InputStream in) {
-        this.in = new BufferedInputStream(in, 1 << 16);
+        this.in = in;
     }
 
     /** The next line that is not blank, without its line end, or null at the end. */
@@ -64,7 +63,7 @@ public final class LineReader implements Closeable {
         if (!unreadLines.isEmpty()) {
             return unreadLines.poll();
         }
-        return ended ? null : read();
+        return hasMore() ? read() : null;
     }
 
     /** Makes {@code lines} the next ones. */
@@ -74,31 +73,38 @@ public final class LineReader implements Closeable {
         }
     }
 
-    private @Nullable Line read() throws IOException {
-        var bytes = new ByteArrayOutputStream(256);
+    private Line read() throws IOException {
+        byte[] line = {};
         boolean tooLong = false;
-        int b = lookahead == NONE ? in.read() : lookahead;
-        lookahead = NONE;
-        if (b < 0) {
-            ended = true;
-            return null;
-        }
-        while (b >= 0 && b != '\n' && b != '\r') {
-            if (bytes.size() < MAX_LINE) {
-                bytes.write(b);
-            } else {
-                tooLong = true;
+        do {
+            int from = at;
+            while (at < filled && buffer[at] != '\n' && buffer[at] != '\r') {
+                at++;
             }
-            b = in.read();
+            int kept = Math.min(at - from, MAX_LINE - line.length);
+            tooLong |= kept < at - from;
+            if (kept > 0) {
+                line = Arrays.copyOf(line, line.length + kept);
+                System.arraycopy(buffer, from, line, line.length - kept, kept);
+            }
+        } while (at == filled && hasMore());
+        String end = skip('\r') ? (skip('\n') ? "\r\n" : "\r") : (skip('\n') ? "\n" : "");
+        return new Line(++number, trimmed(line, number), tooLong, end);
+    }
+
+    private boolean skip(char expected) throws IOException {
+        boolean found = hasMore() && buffer[at] == expected;
+        at += found ? 1 : 0;
+        return found;
+    }
+
+    private boolean hasMore() throws IOException {
+        if (at == filled && !ended) {
+            filled = Math.max(0, in.read(buffer));
+            at = 0;
+            ended = filled == 0;
         }
-        String end = b < 0 ? "" : "\n";
-        if (b == '\r') {
-            b = in.read();
-            lookahead = b == '\n' ? NONE : b;
-            end = b == '\n' ? "\r\n" : "\r";
-        }
-        ended = b < 0;
-        return new Line(++number, trimmed(bytes.toByteArray(), number), tooLong, end);
+        return !ended;
     }
 
     /** Removes a byte order mark at the start of the input. */
@@ -110,7 +116,7 @@ public final class LineReader implements Closeable {
                         && (line[2] & 0xFF) == 0xBF
                 ? 3
                 : 0;
-        return from == 0 ? line : java.util.Arrays.copyOfRange(line, from, line.length);
+        return from == 0 ? line : Arrays.copyOfRange(line, from, line.length);
     }
 
     private static boolean isBlank(byte[] line) {

@@ -5,6 +5,7 @@ import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointJson;
 import io.slipway.pipeline.timeseries.rows.JsonRows;
+import io.slipway.pipeline.timeseries.rows.LineReader;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class MappedJson extends MappedRows {
     private final List<Kind> kinds;
     private final boolean takesPoints;
     private final JsonRows rows;
+    private boolean lastWasPoint;
 
     /** @param path where the rows are; null to find out */
     MappedJson(BufferedInputStream in, List<Preset> presets, boolean takesPoints, @Nullable String path)
@@ -75,6 +77,9 @@ final class MappedJson extends MappedRows {
 
     @Override
     boolean advance() throws IOException {
+        if (lastWasPoint && rows.offerLine(this::addPoint)) {
+            return true;
+        }
         JsonRows.JsonRow row = rows.next();
         if (row == null) {
             return false;
@@ -84,12 +89,22 @@ final class MappedJson extends MappedRows {
         return true;
     }
 
+    /** Finding out the kind of a row takes longer than reading a point. */
+    private boolean addPoint(LineReader.Line line) {
+        if (PointJson.decode(line.bytes()) instanceof Parsed.Valid valid) {
+            add(line.number(), line.bytes(), () -> List.of(valid.point()));
+            return true;
+        }
+        return false;
+    }
+
     private List<Point> points(JsonRows.JsonRow row, byte[] bytes) {
         if (row.problem() != null) {
             throw new IllegalArgumentException(row.problem());
         }
         Map<String, String> fields = fields(row.object());
-        if (kinds.isEmpty() || (takesPoints && isPoint(fields))) {
+        lastWasPoint = kinds.isEmpty() || (takesPoints && isPoint(fields));
+        if (lastWasPoint) {
             Parsed parsed = PointJson.decode(bytes);
             if (parsed instanceof Parsed.Valid valid) {
                 return List.of(valid.point());

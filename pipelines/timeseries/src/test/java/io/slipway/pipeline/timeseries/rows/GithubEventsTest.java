@@ -40,6 +40,17 @@ class GithubEventsTest {
     }
 
     @Test
+    void readsEventsAndBrokenLinesBetweenPoints() throws IOException {
+        String point = "{'name':'m','timestamp':1,'value':2,'tags':{'a':'b'}}";
+        assertThat(read(Format.AUTO, String.join("\n", point, point, EVENT, point, "{broken", "", point)))
+                .extracting(row -> row.number() + " "
+                        + (row.parsed() instanceof Parsed.Valid valid
+                                ? valid.point().metric()
+                                : "invalid"))
+                .containsExactly("1 m", "2 m", "3 github.events", "4 m", "5 invalid", "7 m");
+    }
+
+    @Test
     void reportsAnInvalidEventAndReadsTheNext() throws IOException {
         List<Row> rows = read("[" + EVENT.replace("2016-02-10", "yesterday") + ",5," + EVENT.replace("'type'", "'t'")
                 + "," + EVENT + "]");
@@ -88,8 +99,12 @@ class GithubEventsTest {
     }
 
     private static List<Row> read(String text) throws IOException {
+        return read(Format.of("github-events").orElseThrow(), text);
+    }
+
+    private static List<Row> read(Format format, String text) throws IOException {
         var rows = new ArrayList<Row>();
-        RowReader reader = Format.of("github-events").orElseThrow().open(in(text));
+        RowReader reader = format.open(in(text));
         for (Row row = reader.next(); row != null; row = reader.next()) {
             rows.add(row);
         }
