@@ -121,14 +121,30 @@ final class BlockReader {
         }
 
         @Override
-        public void summarize(LongUnaryOperator intervalEnd, Consumer<Summary> reader) {
-            List<Summary> stored = entry.summariesFrom() == entry.summariesTo()
+        public @Nullable Chunk between(long startMs, long endMs) {
+            List<Summary> stored =
+                    stored(atMs -> atMs < startMs ? startMs - 1 : atMs <= endMs ? endMs : Long.MAX_VALUE);
+            if (stored == null) {
+                return Chunk.super.between(startMs, endMs);
+            }
+            stored.removeIf(one -> one.firstMs() < startMs || one.firstMs() > endMs);
+            return stored.isEmpty() ? null : new SummarizedPart(this, stored);
+        }
+
+        /** Null if there are none, or if one reaches into two intervals. */
+        private @Nullable List<Summary> stored(LongUnaryOperator intervalEnd) {
+            return entry.summariesFrom() == entry.summariesTo()
                     ? null
                     : Summaries.read(
                             new ByteReader(summaries(), entry.summariesFrom()),
                             entry.summariesTo(),
                             firstMs(),
                             intervalEnd);
+        }
+
+        @Override
+        public void summarize(LongUnaryOperator intervalEnd, Consumer<Summary> reader) {
+            List<Summary> stored = stored(intervalEnd);
             if (stored == null) {
                 Chunk.super.summarize(intervalEnd, reader);
             } else {

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.chunks;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -64,7 +65,22 @@ final class ByteWriter {
 
     /** The length, and then the bytes: as a frame of Zstandard if that is shorter. */
     ByteWriter compressed(byte[] plain) {
-        byte[] packed = plain.length < MIN_COMPRESSED ? plain : Zstd.compress(plain, ZSTD_LEVEL);
+        return shorter(plain, plain.length < MIN_COMPRESSED ? plain : Zstd.compress(plain, ZSTD_LEVEL));
+    }
+
+    /** As {@link #compressed}, for small numbers. Their short repeats are chance, and cost more than they save. */
+    ByteWriter compressedNumbers(byte[] plain) {
+        if (plain.length < MIN_COMPRESSED) {
+            return shorter(plain, plain);
+        }
+        try (var zstd = new ZstdCompressCtx()) {
+            return shorter(
+                    plain,
+                    zstd.setLevel(ZSTD_LEVEL).setMinMatch(7).setHashLog(10).compress(plain));
+        }
+    }
+
+    private ByteWriter shorter(byte[] plain, byte[] packed) {
         return count(plain.length).bytes(packed.length < plain.length ? packed : plain);
     }
 

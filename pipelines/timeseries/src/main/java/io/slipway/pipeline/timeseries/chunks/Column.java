@@ -32,7 +32,7 @@ final class Column {
         int width = (Long.SIZE - Long.numberOfLeadingZeros(bits) + 7) / 8;
         out.compressed(starts.toArray()).count(width);
         for (int place = 0; place < width; place++) {
-            out.compressed(bytesAt(numbers, 8 * place));
+            out.compressedNumbers(bytesAt(numbers, 8 * place));
         }
     }
 

@@ -24,6 +24,11 @@ public interface Chunk {
 
     Points points();
 
+    /** The part between two times, both inclusive; null if there is none. */
+    default @Nullable Chunk between(long startMs, long endMs) {
+        return of(series(), points().between(startMs, endMs));
+    }
+
     /**
      * Passes summaries of all points to {@code summaries}, in order. None reaches into two intervals; an interval may
      * get several.

@@ -33,8 +33,6 @@ public record Selection(long startMs, long endMs, Predicate<Tags> filter) {
 
     /** The part of a chunk between its times; null if there is none. */
     public @Nullable Chunk clip(Chunk chunk) {
-        return chunk.firstMs() >= startMs && chunk.lastMs() <= endMs
-                ? chunk
-                : Chunk.of(chunk.series(), chunk.points().between(startMs, endMs));
+        return chunk.firstMs() >= startMs && chunk.lastMs() <= endMs ? chunk : chunk.between(startMs, endMs);
     }
 }

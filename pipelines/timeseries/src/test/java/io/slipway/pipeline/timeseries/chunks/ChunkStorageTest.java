@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Summary;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -25,6 +28,8 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChunkStorageTest {
     private static final Bucket BUCKET = Bucket.of(0);
@@ -146,7 +151,7 @@ class ChunkStorageTest {
     }
 
     @Test
-    void aSensorNeedsLessThanAByteForEachPoint() {
+    void aSensorNeedsLessThanHalfAByteForEachPoint() {
         var random = new Random(1);
         double celsius = 15;
         List<StoredPoint> points = new ArrayList<>();
@@ -157,7 +162,32 @@ class ChunkStorageTest {
         store.write(points);
         store.compact();
 
-        assertThat(tables.blockBytes()).isLessThan(12_000);
+        assertThat(tables.blockBytes()).isLessThan(9_200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, -1, 0", "1, 0, 0", "0, 0, 0", "300001, 0, 1", "0, 300000, 1"})
+    void unpacksAChunkOnlyIfARangeEndsInsideASummary(long afterStartMs, long afterEndMs, int pages) {
+        store.write(IntStream.range(0, 8000)
+                .mapToObj(i -> point(i * 300_000L, i).get(0))
+                .toList());
+        store.compact();
+        long dayMs = Duration.ofDays(1).toMillis();
+        var days = new Selection(2 * dayMs + afterStartMs, 5 * dayMs + afterEndMs, Selection.ANY_SERIES);
+        Points expected =
+                chunks.scan(PlainMap.TRACK, Selection.ALL).next().points().between(days.startMs(), days.endMs());
+        long before = tables.pagesRead();
+
+        Chunk part = chunks.scan(PlainMap.TRACK, days).next();
+        List<Summary> summaries = new ArrayList<>();
+        part.summarize(atMs -> Long.MAX_VALUE, summaries::add);
+        assertThat(summaries.stream().reduce(Summary::plus)).contains(expected.summary(0, expected.size()));
+        assertThat(part.count()).isEqualTo(expected.size());
+        assertThat(tables.pagesRead() - before).isEqualTo(pages);
+
+        summaries.clear();
+        part.summarize(atMs -> atMs, summaries::add);
+        assertThat(summaries).hasSize(expected.size()).startsWith(expected.summary(0, 1));
     }
 
     @Test
