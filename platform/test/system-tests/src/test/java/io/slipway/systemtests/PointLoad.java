@@ -123,6 +123,11 @@ final class PointLoad implements AutoCloseable {
         System.out.println(stage + ": " + stored.size() + " points, " + inKafka.size() + " of them through Kafka");
     }
 
+    /** After a restore, while no point can be stored: of those sent by HTTP so far, only these have to be there. */
+    void expectOnly(Set<Long> restored) {
+        stored.retainAll(restored);
+    }
+
     /** Reads all points, and fails if one is wrong or double, or if one is missing that was stored or seen before. */
     Set<Long> read(String stage) throws IOException {
         Set<Long> missing = new TreeSet<>(stored);

@@ -121,6 +121,16 @@ record LocalDatabase(StorageService storage, Tables tables, Maintenance maintena
     }
 
     @Override
+    public List<String> clients(String applicationName) {
+        String select = "SELECT CAST(address AS text) AS ip, toJson(client_options) AS sent FROM system_views.clients";
+        return Cql.run(select, "ip", "sent").stream()
+                .filter(row -> row.getOrDefault("sent", "").contains('"' + applicationName + '"'))
+                .map(row -> row.getOrDefault("ip", ""))
+                .distinct()
+                .toList();
+    }
+
+    @Override
     public List<LocalFile> snapshot(String name, List<String> keyspaces) {
         maintenance.takeSnapshot(name, Map.of(), keyspaces);
         List<LocalFile> all = new ArrayList<>();

@@ -37,7 +37,9 @@ final class Connection {
                     "cannot connect to Cassandra at " + address.nodes() + ": cannot resolve any of these names",
                     new java.net.UnknownHostException(address.nodes()));
         }
-        CqlSessionBuilder session = CqlSession.builder();
+        // The package cassandra then refuses to restore chunks: a compaction would take a half-loaded log for all.
+        CqlSessionBuilder session =
+                CqlSession.builder().withApplicationName("no-restore:" + address.keyspace() + ".chunk_manifests");
         if (!address.password().isEmpty()) {
             session.withAuthCredentials(address.user(), address.password());
         }

@@ -35,6 +35,9 @@ public interface Database {
     /** Whether a table has no rows. */
     boolean isEmpty(String keyspace, String table);
 
+    /** The addresses of the clients of this node that have this application name. */
+    List<String> clients(String applicationName);
+
     /** Takes a snapshot, replacing one of the same name, and returns its files. */
     List<LocalFile> snapshot(String name, List<String> keyspaces);
 

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 record PrepareRestore(Database database, Supplier<BackupStore> stores, String service, Space space) {
     private static final String ALLOW_MIXED = "allow_mixed";
 
+    /** With a table, the application name of clients that would damage it while only a part is restored. */
+    private static final String NO_RESTORE = "no-restore:";
+
     /** Nodes take their snapshots at once; this leaves time for one that has to restart. */
     private static final Duration SAME_RUN = Duration.ofMinutes(30);
 
@@ -67,7 +70,8 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
                     members,
                     keyspaces,
                     hasReplicationOf(wanted, existing));
-            List<String> obstacles = new ArrayList<>(schemaObstacles(wanted, existing, members));
+            List<String> obstacles = new ArrayList<>(clientObstacles(manifests, keyspaces));
+            obstacles.addAll(schemaObstacles(wanted, existing, members));
             obstacles.addAll(spaceObstacles(manifests, division, wanted));
             obstacles.addAll(columnObstacles(newest, existing));
             manifests.stream()
@@ -108,6 +112,25 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
                         .noneMatch(known -> known.equals(column)
                                 || (known.isOf(table) && known.name().equals(column.name()) && !known.addedAgain())))
                 .toList();
+    }
+
+    /** Drivers connect to all nodes, so one knows them. */
+    private List<String> clientObstacles(List<Manifest> manifests, List<String> keyspaces) {
+        List<String> obstacles = new ArrayList<>();
+        manifests.stream()
+                .flatMap(manifest -> manifest.files().stream())
+                .filter(file -> keyspaces.contains(file.keyspace()))
+                .map(file -> file.keyspace() + "." + file.table())
+                .distinct()
+                .forEach(table -> {
+                    List<String> clients = database.clients(NO_RESTORE + table);
+                    if (!clients.isEmpty()) {
+                        obstacles.add("programs at " + String.join(", ", clients) + " use table " + table
+                                + " and would damage it meanwhile: stop them first, a pipeline with"
+                                + " 'slipway group scale NAME 0'");
+                    }
+                });
+        return obstacles;
     }
 
     /** A column that was dropped and added again since the backup would stay empty. */

@@ -195,6 +195,21 @@ class BackupTest {
     }
 
     @Test
+    void refusesWhileAClientForbidsRestoringOneOfItsTables() throws Exception {
+        for (FakeDatabase node : nodes) {
+            backup(node, "monday");
+            node.rows.clear();
+        }
+        FakeDatabase node = nodes.get(0);
+        node.clients.put("no-restore:shop.other", List.of("10.0.0.6"));
+        assertThat(prepare(node, "cassandra", Map.of("name", "monday"))).startsWith("ready");
+
+        node.clients.put("no-restore:shop.orders", List.of("10.0.0.7"));
+        assertThatThrownBy(() -> prepare(node, "cassandra", Map.of("name", "monday")))
+                .hasMessageContaining("programs at 10.0.0.7 use table shop.orders");
+    }
+
+    @Test
     void sameNodesTakeTheirOwnFiles() throws Exception {
         for (FakeDatabase node : nodes) {
             backup(node, "monday");

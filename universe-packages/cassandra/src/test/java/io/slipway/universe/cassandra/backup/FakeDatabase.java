@@ -34,6 +34,8 @@ final class FakeDatabase implements Database {
     /** Rows of this node, by table. */
     final Map<String, Set<String>> rows = new TreeMap<>();
 
+    final Map<String, List<String>> clients = new TreeMap<>();
+
     final List<String> snapshots = new ArrayList<>();
     int generation = 1;
 
@@ -159,5 +161,10 @@ final class FakeDatabase implements Database {
             throw new UncheckedIOException(e);
         }
         return found;
+    }
+
+    @Override
+    public List<String> clients(String applicationName) {
+        return clients.getOrDefault(applicationName, List.of());
     }
 }
