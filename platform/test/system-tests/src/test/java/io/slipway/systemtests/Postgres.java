@@ -32,9 +32,11 @@ record Postgres(Slipway slipway, String name) {
         awaitDeployment();
     }
 
+    /** A deployment starts up to three nodes, one after the other. */
     void awaitDeployment() {
         await(
                 "its deployment",
+                LIMIT.multipliedBy(3),
                 () -> slipway.json("/v2/apps/" + name).at("/app/deployments").isEmpty());
     }
 
@@ -49,8 +51,12 @@ record Postgres(Slipway slipway, String name) {
 
     /** Failures of the condition count as "not yet". */
     void await(String what, Supplier<Boolean> condition) {
+        await(what, LIMIT, condition);
+    }
+
+    private void await(String what, Duration limit, Supplier<Boolean> condition) {
         try {
-            Await.despiteErrors(name + ": " + what, LIMIT, () -> {
+            Await.despiteErrors(name + ": " + what, limit, () -> {
                 try {
                     return condition.get();
                 } catch (AssertionError e) {
