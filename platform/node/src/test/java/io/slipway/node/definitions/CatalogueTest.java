@@ -89,7 +89,7 @@ class CatalogueTest {
         assertThat(names)
                 .filteredOn(name -> Labels.find(name).isEmpty())
                 .as("all but their variables")
-                .containsOnly("SLIPWAY_ACCOUNT_TOKEN", "SLIPWAY_LEAVES", "SLIPWAY_SPARK_TOKEN");
+                .containsOnly("SLIPWAY_ACCOUNT_TOKEN", "SLIPWAY_LEAVES", "SLIPWAY_SPARK_TOKEN", "SLIPWAY_TOKEN");
     }
 
     @Test

@@ -88,6 +88,13 @@ final class Slipway implements AutoCloseable {
         return client;
     }
 
+    /** A shell with the login of this client. */
+    TypedCommands shell(Path folder) {
+        Map<String, String> environment = new HashMap<>(login);
+        environment.put("SLIPWAY_URL", url);
+        return new TypedCommands(folder, environment);
+    }
+
     /** Sends JSON that is written with single quotes; it must be accepted. */
     void put(String path, String json) {
         HttpResponse<String> answer = send("PUT", path, json.replace('\'', '"'));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.maven.MavenUri;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +112,30 @@ class PackageSourcesTest {
         accepted(json);
         assertThat(json.at("/env/SLIPWAY_ACCOUNT_TOKEN/secret").asText()).isEqualTo("account");
         assertThat(json.at("/secrets/account/source").asText()).isEqualTo("ci/account");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kafka, security.login security.tls security.admin-password",
+        "cassandra, security.login backup.credentials",
+        "timeseries, security.login cassandra.password kafka.client kafka.password kafka.ca",
+        "spark-connect, spark.token cassandra.password"
+    })
+    void takesATokenBesideAnyOfItsOtherSecrets(String name, String others) throws IOException {
+        String[] names = others.split(" ");
+        for (int chosen = 0; chosen < 1 << names.length; chosen++) {
+            ObjectNode options = JsonNodeFactory.instance.objectNode();
+            options.putObject("service").put("account-token", "shop/account");
+            for (int index : BitSet.valueOf(new long[] {chosen}).stream().toArray()) {
+                String[] path = names[index].split("\\.");
+                options.withObjectProperty(path[0]).putPOJO(path[1], path[1].equals("login") ? true : "shop/other");
+            }
+            ObjectNode json = PackageSource.named(name).render(options.toString());
+
+            assertThat(accepted(json))
+                    .hasSameSizeAs(json.findValues("SLIPWAY_TOKEN"))
+                    .allSatisfy(app -> assertThat(app.secrets()).containsEntry("account", "shop/account"));
+        }
     }
 
     @Test
