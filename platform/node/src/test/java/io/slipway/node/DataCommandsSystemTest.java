@@ -53,6 +53,9 @@ import org.junit.jupiter.api.Test;
 @SystemTest
 class DataCommandsSystemTest extends TlsCluster {
     private static final Duration SOON = Duration.ofMinutes(2);
+    private static final String CLIENT = """
+            {"id": "/%s/client", "cpus": 0.1, "mem": 32, "cmd": "exec sleep 1000",
+             "labels": {"SLIPWAY_BLOCKS_RESTORE": "shop/replicas"}}""";
     private static final String ECHO = """
             class Echo {
                 public static void main(String[] port) throws Exception {
@@ -330,5 +333,32 @@ class DataCommandsSystemTest extends TlsCluster {
         socket.shutdownOutput();
         assertThat(Arrays.mismatch(received.get(SOON.toSeconds(), TimeUnit.SECONDS), sent))
                 .isEqualTo(-1);
+    }
+
+    @Test
+    void aReplicaIsNotRestoredUnderAClientThatTheUserCanStop() throws IOException {
+        Volumes.Volume replica = addApp("/shop/replicas");
+        in(replica, "echo saved >file");
+        run(developer, 0, "volume backup /shop/replicas ^/replica.tar.gz --live");
+        Files.writeString(folder.resolve("client.json"), CLIENT.formatted("shop"));
+        Files.writeString(folder.resolve("foreign.json"), CLIENT.formatted("bank"));
+        run(developer, 0, "app add ^/client.json --wait");
+        run(stranger, 0, "app add ^/foreign.json --wait");
+        String restore = "volume restore /shop/replicas --instance 0 ^/replica.tar.gz --yes";
+        run(developer, 0, restore); // it has no other replica yet
+
+        run(developer, 0, "app scale /shop/replicas 2 --wait");
+        in(replica, "echo newer >file");
+        assertThat(run(developer, 1, restore))
+                .contains("/shop/client would mix")
+                .doesNotContain("/bank");
+        assertThat(in(replica, "cat file")).isEqualTo("newer");
+
+        run(developer, 0, "app scale /shop/client 0 --wait");
+        assertThat(run(login, 1, restore)).contains("/bank/client would mix");
+        run(developer, 0, restore);
+        assertThat(in(replica, "cat file")).isEqualTo("saved");
+        run(stranger, 0, "app scale /bank/client 0 --wait");
+        run(developer, 0, "app remove /shop/replicas --wipe --yes --wait");
     }
 }

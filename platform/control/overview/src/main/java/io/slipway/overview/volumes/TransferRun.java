@@ -1,8 +1,8 @@
 package io.slipway.overview.volumes;
 
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
@@ -15,7 +15,7 @@ import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ final class TransferRun {
     private final Transfer transfer;
     private final ComponentContext context;
     private final Copying copying;
-    private final Consumer<RunSpec> review;
+    private final ChangeReview review;
     private final String time;
     private VolumeHolds.@Nullable Hold hold;
     private boolean committing;
@@ -52,7 +52,7 @@ final class TransferRun {
             VolumeCatalog.Found found,
             Transfer transfer,
             ComponentContext context,
-            Consumer<RunSpec> review) {
+            ChangeReview review) {
         this.review = review;
         this.copying = new Copying(transfer);
         this.catalog = catalog;
@@ -65,7 +65,7 @@ final class TransferRun {
     }
 
     private VolumeCatalog.Item permitted(VolumeCatalog.Item one) {
-        Stream.ofNullable(one.known()).flatMap(known -> known.users().stream()).forEach(review);
+        Stream.ofNullable(one.known()).flatMap(known -> known.users().stream()).forEach(review::checkVolumesOf);
         if (one.known() != null && one.known().location().isHostPath()) {
             throw new ApiError(
                     409,
@@ -131,6 +131,7 @@ final class TransferRun {
     private String restore() {
         String from = transfer.order().from();
         VolumeLocation volume = location();
+        requireNoBlockers(volume);
         VolumeLocation target = restoredAs(volume);
         try (AgentVolumes.Session writing = write(target, item, from != null)) {
             if (transfer.order().backup() != null) {
@@ -145,6 +146,7 @@ final class TransferRun {
                         writing);
             }
             copying.awaitUnpacked(writing);
+            requireNoBlockers(volume);
             VolumeHolds.Hold held = stop(List.of(volume), "its volume is being restored");
             transfer.await(() -> writing.offer(new byte[0]) && decide(all -> all.isStopped(held))); // keeps the session
             committing = true;
@@ -154,6 +156,29 @@ final class TransferRun {
             }
         }
         return "";
+    }
+
+    private void requireNoBlockers(VolumeLocation volume) {
+        String blockers = decide(all -> all.blockersOfRestore(volume)).stream()
+                .filter(this::mayStop)
+                .map(PathId::toString)
+                .collect(Collectors.joining(", "));
+        if (!blockers.isEmpty()) {
+            throw new ApiError(
+                    409,
+                    blockers + " would mix the restored data with that of the other instances of " + volume.app()
+                            + "; scale these clients to 0, and start them when all volumes are restored");
+        }
+    }
+
+    /** An app of another team must not keep a team from its backups. */
+    private boolean mayStop(PathId app) {
+        try {
+            review.checkEnding(Set.of(app));
+            return true;
+        } catch (ApiError refused) {
+            return false;
+        }
     }
 
     /** A lost volume gets another node. One in the engine becomes a folder, and the engine's stays as an orphan. */
@@ -324,7 +349,7 @@ final class TransferRun {
         }
         decide(VolumeOperations::inventory).volumes().stream()
                 .filter(source -> source.location().origin().equals(backup.origin()))
-                .forEach(source -> source.users().forEach(review));
+                .forEach(source -> source.users().forEach(review::checkVolumesOf));
         BackupCalls.Repository repository =
                 catalog.backups().find(backup.app(), backup.origin()).join().repository();
         return agent(volume).open("restore", new BackupCalls.Restore(write, repository, backup.number()));

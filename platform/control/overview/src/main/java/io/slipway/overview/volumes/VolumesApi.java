@@ -287,7 +287,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private Runnable work(HttpRequest request, Transfer transfer, VolumeCatalog.Found found) {
         Transfer.Order order = transfer.order();
         if (!order.kind().equals("create")) {
-            return new TransferRun(catalog, found, transfer, context, reviewOf(request)::checkVolumesOf)::run;
+            return new TransferRun(catalog, found, transfer, context, reviewOf(request))::run;
         }
         if (!groupOf(order.volume()).equals(transfer.app())) {
             throw ApiError.badRequest(order.volume() + " is not in the group " + transfer.app());

@@ -6,6 +6,8 @@ import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.marathonapi.catalogue.Label;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.placement.Node;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides about single volumes. Throws {@link ApiError} if that is impossible; then nothing has changed. */
 public final class VolumeOperations {
+    private static final Label BLOCKS_RESTORE = Labels.named("SLIPWAY_BLOCKS_RESTORE");
+
     private final DecisionBuilder builder;
     private final SchedulerCore core;
     private final VolumeUsers users;
@@ -215,6 +219,28 @@ public final class VolumeOperations {
                         .filter(app -> core.instances(app.id()).stream()
                                 .anyMatch(one -> one.isToBeKilled() || !Serving.isServing(app, one)))
                         .isPresent());
+    }
+
+    /**
+     * The running clients whose reads would copy newer data from other replicas into this volume after its restore.
+     * None for a lost volume, so that nothing delays the recovery of a cluster.
+     */
+    public List<PathId> blockersOfRestore(VolumeLocation volume) {
+        if (volume.lost() || core.instances(volume.app()).stream().allMatch(one -> one.index() == volume.index())) {
+            return List.of();
+        }
+        return core.root()
+                .allRunSpecs()
+                .filter(client -> BLOCKS_RESTORE
+                        .given(client.labels())
+                        .map(PathId::parse)
+                        .filter(id -> id.segments().equals(volume.app().segments()))
+                        .isPresent())
+                .filter(client ->
+                        client.instances() > 0 || !core.instances(client.id()).isEmpty())
+                .map(RunSpec::id)
+                .sorted()
+                .toList();
     }
 
     /**
