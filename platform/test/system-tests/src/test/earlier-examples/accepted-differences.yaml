@@ -15,6 +15,11 @@
   facts: ['^\+ out: security\.login ', 'out: Cassandra .* without authentication']
   reason: The new releases of these packages can require a login, and their descriptions say so.
 - from: [0.1.0, 0.2.0]
+  cli: [old, new]
+  examples: package describe
+  facts: ['^\+ out: service\.account-token ']
+  reason: The list of options has a new one, for clusters with logins but without TLS.
+- from: [0.1.0, 0.2.0]
   cli: [new]
   examples: secret create kafka/tls/\S+ .*--replace
   facts: ['out: Secret \S+ (has a new value|is unchanged)']
