@@ -31,13 +31,15 @@ record ConvertPlan(StorageKeeper keeper, Supplier<List<Installation>> others, Ma
     /** How long a program that knows no chunks gets to show that it still writes. */
     private static final Duration WATCH_TIME = Duration.ofSeconds(60);
 
-    /** Serves them, and the leader's question for {@code warnings}, which gives JSON. */
+    /** Serves them, and the leader's questions: about a restore, and for {@code warnings}, which gives JSON. */
     AutoCloseable listen(String host, int port, ProgramStatus status, Supplier<String> warnings) {
         Map<String, NodeOperation> operations = Map.of(
                 "copy-rows",
                 this::copy,
                 "drop-rows",
                 this::drop,
+                "may-restore",
+                (values, progress) -> allowRestore(),
                 "show-warnings",
                 (values, progress) -> warnings.get());
         HealthServer server = HealthServer.start(host, port, () -> Optional.ofNullable(status.unhealthy()));
@@ -48,6 +50,13 @@ record ConvertPlan(StorageKeeper keeper, Supplier<List<Installation>> others, Ma
                 Integer.parseInt(environment.getOrDefault("SLIPWAY_INSTANCE_INDEX", "0")),
                 OnceServing.all(keeper::isPrepared, operations));
         return server;
+    }
+
+    private String allowRestore() {
+        if (!keeper.hasOnlyRows()) {
+            throw new IllegalStateException("the keyspace may have chunks");
+        }
+        return "the keyspace has only rows, which do not depend on each other";
     }
 
     private String copy(Map<String, String> values, NodeOperation.Progress progress) throws InterruptedException {

@@ -31,6 +31,7 @@ final class StorageKeeper {
     private final Duration compactAfter;
     private final Duration keepReplaced;
     private volatile boolean created;
+    private volatile boolean onlyRows;
     private volatile @Nullable PointStore store;
     private volatile List<String> warnings = List.of();
 
@@ -98,10 +99,23 @@ final class StorageKeeper {
 
     /** Looks whether a conversion is unfinished. */
     void review() {
-        warnings = store().storage().format() != StorageFormat.ROWS
-                        && store().conversion().rows().exists()
+        warnings = !checkRows() && store().conversion().rows().exists()
                 ? List.of("the keyspace has both rows and chunks until the plan convert of this app has run to its end")
                 : List.of();
+    }
+
+    /** While Cassandra does not answer, this is what it said last, or else false. */
+    boolean hasOnlyRows() {
+        try {
+            return checkRows();
+        } catch (StoreException e) {
+            return onlyRows;
+        }
+    }
+
+    private boolean checkRows() {
+        onlyRows = store().storage().format() == StorageFormat.ROWS;
+        return onlyRows;
     }
 
     /** For the list of problems. */

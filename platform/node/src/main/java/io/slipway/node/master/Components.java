@@ -87,6 +87,7 @@ import io.slipway.runtime.health.UnitHealth;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
+import io.slipway.services.Services;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.topology.discovery.DiscoveryApi;
 import io.slipway.topology.names.NodeDns;
@@ -520,7 +521,8 @@ public final class Components {
                 shared.scheduler(),
                 shared.master(),
                 context.agents()::find,
-                shared.volumeBackups());
+                shared.volumeBackups(),
+                Services.restoreConsent(shared.scheduler().view()));
         return Started.serving(api).withClose(api::close);
     }
 

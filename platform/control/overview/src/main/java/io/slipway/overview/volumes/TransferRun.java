@@ -17,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class TransferRun {
     private final ComponentContext context;
     private final Copying copying;
     private final ChangeReview review;
+    private final Predicate<PathId> consent;
     private final String time;
     private VolumeHolds.@Nullable Hold hold;
     private boolean committing;
@@ -52,8 +54,10 @@ final class TransferRun {
             VolumeCatalog.Found found,
             Transfer transfer,
             ComponentContext context,
-            ChangeReview review) {
+            ChangeReview review,
+            Predicate<PathId> consent) {
         this.review = review;
+        this.consent = consent;
         this.copying = new Copying(transfer);
         this.catalog = catalog;
         this.found = found;
@@ -161,6 +165,7 @@ final class TransferRun {
     private void requireNoBlockers(VolumeLocation volume) {
         String blockers = decide(all -> all.blockersOfRestore(volume)).stream()
                 .filter(this::mayStop)
+                .filter(consent.negate())
                 .map(PathId::toString)
                 .collect(Collectors.joining(", "));
         if (!blockers.isEmpty()) {

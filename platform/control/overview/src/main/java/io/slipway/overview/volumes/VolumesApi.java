@@ -131,6 +131,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
 
     private final ComponentContext context;
     private final VolumeCatalog catalog;
+    private final Predicate<PathId> consent;
     private final Router router = ROUTES.router(this);
     private final Map<String, Transfer> transfers = new LinkedHashMap<>();
 
@@ -140,13 +141,18 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private record Listing(
             List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings, boolean named) {}
 
-    /** @param agents finds the API of an agent by its id */
+    /**
+     * @param agents finds the API of an agent by its id
+     * @param consent asks an app that blocks a restore whether it makes an exception
+     */
     public VolumesApi(
             ComponentContext context,
             Scheduler scheduler,
             Master master,
             Function<String, CompletionStage<Optional<HttpHandler>>> agents,
-            VolumeBackups backups) {
+            VolumeBackups backups,
+            Predicate<PathId> consent) {
+        this.consent = consent;
         this.context = context;
         this.catalog = new VolumeCatalog(scheduler, master, agents, backups);
         backups.workWith(new CatalogNodes(catalog));
@@ -287,7 +293,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private Runnable work(HttpRequest request, Transfer transfer, VolumeCatalog.Found found) {
         Transfer.Order order = transfer.order();
         if (!order.kind().equals("create")) {
-            return new TransferRun(catalog, found, transfer, context, reviewOf(request))::run;
+            return new TransferRun(catalog, found, transfer, context, reviewOf(request), consent)::run;
         }
         if (!groupOf(order.volume()).equals(transfer.app())) {
             throw ApiError.badRequest(order.volume() + " is not in the group " + transfer.app());

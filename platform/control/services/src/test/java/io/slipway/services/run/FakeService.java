@@ -194,7 +194,7 @@ public final class FakeService implements SchedulerView {
                 .filter(item -> missing > 0);
     }
 
-    private AppView.Member member(int i) {
+    AppView.Member member(int i) {
         PathId app = PathId.absolute("/db");
         Task task = new Task(
                 task(i),
