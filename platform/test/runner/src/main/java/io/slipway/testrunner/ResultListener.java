@@ -21,7 +21,8 @@ import org.junit.platform.launcher.TestPlan;
 
 /** Turns JUnit's events into results, and logs the time of each test and the whole trace of each failure. */
 final class ResultListener implements TestExecutionListener {
-    private static final int MESSAGE_LINES = 25;
+    private static final int FIRST_LINES = 20;
+    private static final int LAST_LINES = 15;
     private static final int LINE_LENGTH = 400;
     private static final int CAUSES = 3;
     private static final int FRAMES = 4;
@@ -92,10 +93,7 @@ final class ResultListener implements TestExecutionListener {
         List<String> lines = new ArrayList<>();
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES; depth++, cause = cause.getCause()) {
-            cause.toString()
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .limit(MESSAGE_LINES)
+            shortened(cause.toString())
                     .forEach(line -> lines.add(line.substring(0, Math.min(line.length(), LINE_LENGTH))));
             Stream.of(cause.getStackTrace())
                     .filter(frame -> frame.getClassName().startsWith("io.slipway."))
@@ -103,5 +101,17 @@ final class ResultListener implements TestExecutionListener {
                     .forEach(frame -> lines.add("  at " + frame));
         }
         return String.join("\n", lines);
+    }
+
+    /** Keeps the end too: an assertion first prints the whole value, and then what is wrong with it. */
+    private static List<String> shortened(String message) {
+        List<String> lines =
+                new ArrayList<>(message.lines().filter(line -> !line.isBlank()).toList());
+        int omitted = lines.size() - FIRST_LINES - LAST_LINES;
+        if (omitted > 1) {
+            lines.subList(FIRST_LINES, FIRST_LINES + omitted).clear();
+            lines.add(FIRST_LINES, "[" + omitted + " more lines are in the log]");
+        }
+        return lines;
     }
 }

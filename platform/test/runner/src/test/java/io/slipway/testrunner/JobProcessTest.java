@@ -46,6 +46,17 @@ class JobProcessTest {
     }
 
     @Test
+    void aLongFailureKeepsItsBeginningAndItsEnd() throws Exception {
+        assertThat(run(Verbose.class, "", false).lines())
+                .containsSubsequence(
+                        "  java.lang.AssertionError: line",
+                        "  [966 more lines are in the log]",
+                        "  what is wrong",
+                        "0 passed, 1 failed, 0 skipped")
+                .hasSizeLessThan(50);
+    }
+
+    @Test
     void aMisspelledMethodFails() throws Exception {
         assertThat(run(Mixed.class, "flais", true).lines()).contains("FAILED m", "  no test matches");
     }
@@ -103,6 +114,13 @@ class JobProcessTest {
         @BeforeAll
         static void start() {
             throw new IllegalStateException("no cluster");
+        }
+    }
+
+    static class Verbose {
+        @Test
+        void fails() {
+            throw new AssertionError("line\n".repeat(1_000) + "what is wrong");
         }
     }
 
