@@ -230,8 +230,7 @@ final class ClusterLife {
     }
 
     void afterUninstall() {
-        before.forEach(
-                (host, traces) -> assertThat(host.traces()).as(host.name()).isEqualTo(traces));
+        before.forEach(TestHost::assertUnchanged);
         app.isGone();
     }
 }

@@ -48,8 +48,7 @@ class InstallFaultsTest {
         tells(outcome, hosts[5], "clock", "ahead");
         tells(outcome, hosts[6], "disk /opt", "16 MiB");
         tells(outcome, hosts[7], "machine-id", hosts[0].address());
-        before.forEach((index, traces) ->
-                assertThat(hosts[index].traces()).as(hosts[index].name()).isEqualTo(traces));
+        before.forEach((index, traces) -> hosts[index].assertUnchanged(traces));
     }
 
     /** Checks that a row of the table has these texts: the host, the problem, and the remedy. */

@@ -69,8 +69,7 @@ class InstallNetworkChecksTest {
         said(0, "add-node", third.address());
         assertThat(third.root("ip link show slipvx")).contains("mtu 1370");
         said(0, "remove-node", third.address());
-        assertThat(third.traces().lines())
-                .containsExactlyElementsOf(traces.lines().toList());
+        third.assertUnchanged(traces);
     }
 
     private void describe(int agents, String... keys) {

@@ -54,8 +54,7 @@ class InstallSeveralMastersTest {
         aLostMasterIsReplaced(masters, agents);
         app.isUntouched();
         installer.run("uninstall", "--yes").orFail();
-        before.forEach(
-                (host, traces) -> assertThat(host.traces()).as(host.name()).isEqualTo(traces));
+        before.forEach(TestHost::assertUnchanged);
     }
 
     /** Problems that are found before any change stop the installation; a failure of one agent does not. */

@@ -122,6 +122,21 @@ class TestHost {
                 + " 2>/dev/null; true");
     }
 
+    /** Fails unless its {@link #traces} are as before. They have thousands of lines, so it names only the changed ones. */
+    void assertUnchanged(String before) {
+        String now = traces();
+        if (!now.equals(before)) {
+            throw new AssertionError(
+                    "host " + name + " has changed\nnew: " + onlyIn(now, before) + "\ngone: " + onlyIn(before, now));
+        }
+    }
+
+    private static String onlyIn(String text, String other) {
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        other.lines().forEach(lines::remove);
+        return lines.isEmpty() ? "nothing" : String.join("\n  ", lines);
+    }
+
     /** Its daemons do without the optimizing compiler, which takes most of the processor time of a short life. */
     void compileQuickly() {
         root("mkdir -p /etc/systemd/system/service.d && printf '[Service]\\nEnvironment=%s\\n'"
