@@ -29,6 +29,9 @@ class HostsTest {
             subnet = hosts.get(0).address().replaceAll("[0-9]+$", "");
             assertThat(listing(name, subnet)).contains("process dockerd", "hs" + name + "@", "/sys/fs/cgroup/");
             areMachinesOfTheirOwn(hosts);
+            assertThat(hosts.get(0).root("systemctl list-timers --no-legend"))
+                    .as("timers, which would change a host during a test")
+                    .isEmpty();
             servicesHaveLimits(hosts.get(0));
             survivesACutOfThePower(hosts.get(0));
             clockGoesWrong(hosts.get(1));

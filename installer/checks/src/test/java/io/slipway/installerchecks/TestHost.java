@@ -106,12 +106,12 @@ class TestHost {
 
     /**
      * Everything that an installer could leave behind: files, users, units, processes, firewall rules and kernel
-     * settings. Files that the system changes itself are excluded: logs, caches, Debian's nightly backups, temporary
-     * file systems, and what systemd leaves in {@code /tmp} when a unit is stopped while it starts.
+     * settings. Files that the system changes itself are excluded: logs, caches, temporary file systems, and what
+     * systemd leaves in {@code /tmp} when a unit is stopped while it starts.
      */
     String traces() {
         return root("find / -xdev \\( -path /proc -o -path /sys -o -path /run -o -path /var/log -o -path /var/cache -o"
-                + " -path /var/lib/systemd -o -path /var/backups -o -path '/var/tmp/systemd-private-*' -o -path"
+                + " -path /var/lib/systemd -o -path '/var/tmp/systemd-private-*' -o -path"
                 + " '/tmp/systemd-private-*' -o -path /tmp/hsperfdata_root -o -name .sudo_as_admin_successful \\) -prune"
                 + " -o -printf '%y %m %U:%G %p\\n"
                 + "' | sort; ls /tmp | grep -vE '^(systemd-private-|namespace-dev-|hsperfdata_root)';"
