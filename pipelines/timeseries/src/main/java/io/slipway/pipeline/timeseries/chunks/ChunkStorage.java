@@ -123,7 +123,7 @@ public final class ChunkStorage implements Storage {
                 .mapToLong(layer -> layer.versions().to() + 1)
                 .reduce(log.nextVersion(), Math::max);
         tables.seal(version);
-        compactor.write(manifest, new Versions(0, version), points.get());
+        compactor.write(manifest, new Versions(0, version), points);
     }
 
     /** Compacts the log of a track now. */

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Turns the log into segments, and small segments into larger ones. It only adds: {@link Cleaner} removes what is
@@ -118,7 +119,7 @@ final class Compactor {
         List<Segment> merged =
                 changes.hasDeletions() ? before : worthMerging(before, changes.weight(), GROWTH, maxRewritten);
         long from = merged.isEmpty() ? gap.from() : merged.get(0).versions().from();
-        write(manifest, new Versions(from, changes.versions().to()), changes.over(read(manifest, merged)));
+        write(manifest, new Versions(from, changes.versions().to()), () -> changes.over(read(manifest, merged)));
         return changes.versions().to() < gap.to() || before.size() + 1 < layers.size();
     }
 
@@ -138,7 +139,7 @@ final class Compactor {
                     new Versions(
                             merged.get(0).versions().from(),
                             merged.get(merged.size() - 1).versions().to()),
-                    read(manifest, merged));
+                    () -> read(manifest, merged));
         }
     }
 
@@ -171,8 +172,11 @@ final class Compactor {
         return all;
     }
 
-    /** Writes a segment. It is in the manifest before its first block, so that a crash leaves no block unknown. */
-    void write(Manifest manifest, Versions versions, Cursor chunks) {
+    /**
+     * Writes a segment. It is in the manifest before its points are read, so that deletions know of a copy and a crash
+     * leaves no block unknown.
+     */
+    void write(Manifest manifest, Versions versions, Supplier<Cursor> points) {
         var id = new UUID(clock.millis() * 1000, ids.getAsLong());
         tables.save(
                 manifest.track(),
@@ -181,7 +185,7 @@ final class Compactor {
         int[] blocks = {0};
         var times = new LongSummaryStatistics();
         var writer = new BlockWriter(true, parts -> tables.writeBlock(id, blocks[0]++, parts));
-        while (chunks.hasNext()) {
+        for (Cursor chunks = points.get(); chunks.hasNext(); ) {
             Chunk chunk = chunks.next();
             times.accept(chunk.firstMs());
             times.accept(chunk.lastMs());

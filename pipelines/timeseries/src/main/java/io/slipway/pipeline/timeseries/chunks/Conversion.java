@@ -74,9 +74,9 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
                         Chunk missing = stored.filter(expected.next(), false);
                         added += missing == null ? 0 : add(place.track, missing);
                     }
-                    // Rows do not get the corrections that have come since the copy.
-                    return added == 0
-                            ? 0
+                    // Rows do not get the corrections since the copy, and one that failed may only have reached rows.
+                    return place.track.ends()
+                            ? added
                             : Math.max(0, added - store.removeSuperseded(place.track.metric(), place.bucket));
                 });
     }

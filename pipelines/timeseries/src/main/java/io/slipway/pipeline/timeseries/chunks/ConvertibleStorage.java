@@ -8,6 +8,7 @@ import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +97,21 @@ public final class ConvertibleStorage implements Storage {
     @Override
     public Cursor scan(Track track, Selection selection) {
         return current().scan(track, selection);
+    }
+
+    /** During a conversion, such points are only in the chunks, or on their way there in a copy that is not ready. */
+    @Override
+    public Cursor scanToDelete(Track track, Selection selection) {
+        if (lastKnown == StorageFormat.CHUNKS || format() != StorageFormat.CONVERTING) {
+            return scan(track, selection);
+        }
+        Bucket bucket = Bucket.of(selection.startMs());
+        if (tables.manifest(track, bucket).isCopyingRows()) {
+            throw StoreException.retry("metric " + track.metric() + " in the 28 days from "
+                    + Instant.ofEpochMilli(bucket.startMs()) + " is being converted; repeat the deletion when the plan"
+                    + " convert has copied these days, and start that plan again if it has stopped");
+        }
+        return Overlay.of(chunks.scan(track, selection), rows.scan(track, selection));
     }
 
     @Override

@@ -63,4 +63,9 @@ public record Manifest(Track track, Bucket bucket, @Nullable Versions written, L
         return segments.stream()
                 .anyMatch(one -> one.isReadable() && one.versions().from() == 0);
     }
+
+    /** Whether a conversion has begun to copy its rows, and has not finished. */
+    boolean isCopyingRows() {
+        return !hasRows() && segments.stream().anyMatch(one -> one.state() == Segment.State.WRITING);
+    }
 }

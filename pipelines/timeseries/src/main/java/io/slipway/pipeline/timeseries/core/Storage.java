@@ -15,6 +15,11 @@ public interface Storage {
     /** Reads points series by series. It needs some memory for each bucket. */
     Cursor scan(Track track, Selection selection);
 
+    /** As {@link #scan} in one bucket, and with the points that a failed deletion has hidden but not removed. */
+    default Cursor scanToDelete(Track track, Selection selection) {
+        return scan(track, selection);
+    }
+
     /**
      * The {@link Tags#text}s of the matching series in the buckets of a selection, without reading points. Some may
      * have none in its time.

@@ -102,7 +102,7 @@ public final class PointRemover {
         Track track = Track.pointsOf(metric);
         List<Deletion> ranges = new ArrayList<>();
         for (Bucket bucket : store.buckets(metric, selection.startMs(), selection.endMs())) {
-            store.storage().scan(track, selection.in(bucket)).forEach((series, chunk) -> {
+            store.storage().scanToDelete(track, selection.in(bucket)).forEach((series, chunk) -> {
                 addRanges(series, chunk, unwanted, ranges);
                 if (ranges.size() >= BATCH) {
                     store.storage().delete(track, ranges);

@@ -1,18 +1,21 @@
 package io.slipway.pipeline.timeseries.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
+import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.query.PointWriter;
@@ -73,6 +76,7 @@ class PointStoreTest {
         };
         IntStream.range(0, 10).forEach(i -> change.run());
         try (PointStore other = PointStore.open(address)) {
+            repeatsADeletionThatOnlyReachedTheRows(store);
             assertThat(other.conversion().copy((done, total) -> change.run())).isPositive();
             assertThat(other.conversion().verify((done, total) -> change.run())).isZero();
             other.conversion().dropRows();
@@ -85,6 +89,26 @@ class PointStoreTest {
         assertThat(store.conversion().rows().exists()).isFalse();
         assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
         store.delete("m", QueryJson.FIRST_MS, QueryJson.LAST_MS, Selection.ANY_SERIES);
+    }
+
+    /** Stops a conversion before its last bucket, which is not that of the crimes. */
+    private static void repeatsADeletionThatOnlyReachedTheRows(PointStore store) {
+        List<Point> unwanted = List.of(point("crimes", "district=008,id=8,type=THEFT", 6));
+        new PointWriter(store).write(unwanted);
+        assertThatThrownBy(() -> store.conversion().copy((done, total) -> {
+                    if (done == total - 1) {
+                        throw new IllegalStateException("stopped");
+                    }
+                }))
+                .hasMessage("stopped");
+        store.conversion()
+                .rows()
+                .delete(Track.pointsOf("crimes"), List.of(Deletion.between("district=008,type=THEFT", 6, 6)));
+
+        var remover = new PointRemover(store);
+        remover.remove(unwanted);
+
+        assertThat(remover.found()).isOne();
     }
 
     private static void correctsAndDeletes(PointStore store) {

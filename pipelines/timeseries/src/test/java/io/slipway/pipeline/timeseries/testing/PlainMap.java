@@ -14,11 +14,11 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ public final class PlainMap implements RowStorage {
     private final TreeMap<Key, StoredPoint> points = new TreeMap<>(Comparator.comparing((Key key) -> key.series + "}")
             .thenComparingLong(Key::atMs)
             .thenComparing(Key::detail));
-    private final TreeSet<Bucket> buckets = new TreeSet<>();
+    private final TreeMap<Bucket, Set<String>> everWritten = new TreeMap<>();
     private boolean exists = true;
 
     /** All that a storage has in a selection, in its order. */
@@ -66,7 +66,9 @@ public final class PlainMap implements RowStorage {
     @Override
     public CompletionStage<Void> write(Track track, List<StoredPoint> more) {
         for (StoredPoint point : more) {
-            buckets.add(point.bucket());
+            everWritten
+                    .computeIfAbsent(point.bucket(), bucket -> new HashSet<>())
+                    .add(Series.tagsOf(point.series()));
             points.merge(
                     new Key(Series.tagsOf(point.series()), point.atMs(), point.detail()),
                     point,
@@ -90,8 +92,9 @@ public final class PlainMap implements RowStorage {
 
     @Override
     public Set<String> series(Track track, Selection selection) {
-        return selected(track, selection)
-                .map(point -> Series.tagsOf(point.series()))
+        return buckets(track, selection.startMs(), selection.endMs()).stream()
+                .flatMap(bucket -> everWritten.getOrDefault(bucket, Set.of()).stream())
+                .filter(series -> track.equals(TRACK) && selection.matches(series))
                 .collect(Collectors.toSet());
     }
 
@@ -107,7 +110,7 @@ public final class PlainMap implements RowStorage {
 
     @Override
     public List<Bucket> buckets(Track track, long startMs, long endMs) {
-        return List.copyOf(buckets.subSet(Bucket.of(startMs), true, Bucket.of(endMs), true));
+        return List.copyOf(everWritten.navigableKeySet().subSet(Bucket.of(startMs), true, Bucket.of(endMs), true));
     }
 
     @Override
