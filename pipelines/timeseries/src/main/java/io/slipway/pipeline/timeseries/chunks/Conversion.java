@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a keyspace from rows to chunks while it is used: {@link #copy}, {@link #verify}, {@link #dropRows}. Each
@@ -23,6 +24,8 @@ import java.util.stream.IntStream;
  * @param store uses the other three
  */
 public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, ChunkTables tables) {
+    private static final int MAX_LOOKS = 3;
+
     /** Gets the number of finished buckets often. May throw to stop the step. */
     @FunctionalInterface
     public interface Progress {
@@ -97,24 +100,44 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
         }
     }
 
-    /** Looks again at both sides, because the points may just have been written or deleted. */
-    private int add(Track track, Chunk missing) {
-        Tags tags = Tags.parse(missing.series());
-        var selection = new Selection(missing.firstMs(), missing.lastMs(), tags::equals);
-        Chunk still = chunks.scan(track, selection).filter(missing, false);
-        still = still == null ? null : rows.scan(track, selection).filter(still, true);
-        if (still == null) {
-            return 0;
+    /**
+     * Looks again at both sides, because the points may just have been written or deleted. Rows are missing if they are
+     * the same before and after a look at the chunks, or if they keep changing without getting there.
+     */
+    private long add(Track track, Chunk candidates) {
+        Chunk missing = candidates;
+        for (int look = 0; look < MAX_LOOKS; look++) {
+            Chunk before = chunks.scan(track, selectionOf(missing)).filter(missing, false);
+            missing = before == null ? null : rowsNow(track, before);
+            if (before == null || missing == null) {
+                return 0;
+            }
+            if (stored(track, missing).equals(stored(track, before))) {
+                break;
+            }
         }
-        Points points = still.points();
-        StoreException.await(chunks.write(
-                track,
-                IntStream.range(0, points.size())
-                        .mapToObj(i -> StoredPoint.read(
-                                        track.metric(), tags, points.detail(i), points.time(i), points.value(i))
-                                .withVersion(points.version(i)))
-                        .toList()));
-        return points.size();
+        StoreException.await(chunks.write(track, stored(track, missing)));
+        return missing.count();
+    }
+
+    /** The rows with the keys of these points. */
+    private @Nullable Chunk rowsNow(Track track, Chunk keys) {
+        Points found = rows.scan(track, selectionOf(keys)).take(keys.series(), keys.firstMs(), keys.lastMs(), null);
+        Chunk all = Chunk.of(keys.series(), found);
+        return all == null ? null : Cursor.of(List.of(keys)).filter(all, true);
+    }
+
+    private static Selection selectionOf(Chunk chunk) {
+        return new Selection(chunk.firstMs(), chunk.lastMs(), Tags.parse(chunk.series())::equals);
+    }
+
+    private static List<StoredPoint> stored(Track track, Chunk chunk) {
+        Tags tags = Tags.parse(chunk.series());
+        Points points = chunk.points();
+        return IntStream.range(0, points.size())
+                .mapToObj(i -> StoredPoint.read(track.metric(), tags, points.detail(i), points.time(i), points.value(i))
+                        .withVersion(points.version(i)))
+                .toList();
     }
 
     /** Another conversion may have finished meanwhile, and rows would lack the changes since then. */

@@ -16,17 +16,21 @@ import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Deletions during a conversion that remove their rows, fail before they reach the chunks, and are repeated. */
+/** Changes at the worst moments of a conversion, such as deletions that fail after their rows and are repeated. */
 class ConversionTest {
     private static final Bucket BUCKET = Bucket.of(0);
     private static final Conversion.Progress SILENT = (done, total) -> {};
     private static final Point UNWANTED = point(1, "a");
 
+    private final Deque<Runnable> afterReadingTheLog = new ArrayDeque<>();
     private boolean logIsDown;
     private final MemoryTables tables = new MemoryTables(StorageFormat.ROWS) {
         @Override
@@ -34,6 +38,12 @@ class ConversionTest {
             return logIsDown
                     ? CompletableFuture.failedFuture(StoreException.retry("timed out"))
                     : super.append(track, bucket, version, entry);
+        }
+
+        @Override
+        public synchronized void readLog(Track track, Bucket bucket, Versions versions, LogReader reader) {
+            super.readLog(track, bucket, versions, reader);
+            Optional.ofNullable(afterReadingTheLog.poll()).ifPresent(Runnable::run);
         }
     };
     private final PlainMap rows = new PlainMap();
@@ -96,6 +106,24 @@ class ConversionTest {
         deletePoint();
 
         assertThat(timesAfterConversion()).containsExactly(2L);
+    }
+
+    @Test
+    void aRowThatSeemsMissingDoesNotReplaceALaterValue() {
+        conversion.copy(SILENT);
+        write(point(4, "d")); // so that each look at the chunks reads the log
+        rows.write(PlainMap.TRACK, plain(1));
+        afterReadingTheLog.add(() -> {});
+        afterReadingTheLog.add(() -> new ConvertibleStorage(rows, chunks, tables).write(PlainMap.TRACK, plain(2)));
+
+        conversion.verify(SILENT);
+
+        assertThat(afterReadingTheLog).isEmpty();
+        assertThat(PlainMap.read(chunks, Selection.ALL)).contains(List.of("s=5", 5L, "", Value.of(2)));
+    }
+
+    private static List<StoredPoint> plain(long value) {
+        return List.of(StoredPoint.read("m", Tags.parse("s=5"), "", 5, Value.of(value)));
     }
 
     private void write(Point point) {
