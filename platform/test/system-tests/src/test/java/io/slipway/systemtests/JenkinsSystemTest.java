@@ -156,7 +156,7 @@ class JenkinsSystemTest {
         assertThat(nodes).as("each build had an agent of its own").hasSize(BUILDS);
         awaitNoAgents();
         assertThat(cli("ci", "jobs")).contains("build0", "build" + (BUILDS - 1));
-        assertThat(cli("app", "log", "jenkins-agents"))
+        assertThat(cli("app", "log", "jenkins-agents", "--lines", "1000"))
                 .as("the pool's own log")
                 .contains("subscribed at master")
                 .doesNotContain("DEBUG");
