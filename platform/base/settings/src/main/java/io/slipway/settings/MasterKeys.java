@@ -113,7 +113,8 @@ public final class MasterKeys {
             .or("5");
     public static final Setting<Duration> REREGISTER_TIMEOUT = Setting.duration(
                     "reregister-timeout",
-                    "How long a new leader waits for the agents and frameworks of the previous one.")
+                    "How long a new leader waits for the agents and frameworks of the previous one."
+                            + " Also how long a leader waits for an agent that the installer restarts.")
             .or("10m");
     public static final Setting<Duration> HEARTBEAT_INTERVAL = Setting.duration(
                     "heartbeat-interval", "Interval of heartbeats to frameworks.")

@@ -86,6 +86,16 @@ public final class Nodes {
         operate("REACTIVATE_AGENT", "reactivate_agent", agent(agentId));
     }
 
+    /**
+     * Announces a restart of an agent's process, so that its tasks are not replaced if that is slow. Masters before
+     * 0.3.0 answer with status 400.
+     *
+     * @param awaited false takes the announcement back
+     */
+    public void awaitRestart(String agentId, boolean awaited) {
+        operate("AWAIT_AGENT", "await_agent", agent(agentId).with("cancel", !awaited));
+    }
+
     /** Marks an agent as gone, permanently: its tasks are replaced, and end if it comes back. */
     public void remove(String agentId) {
         operate("MARK_AGENT_GONE", "mark_agent_gone", agent(agentId));

@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
  * Marks agents as unreachable or gone.
  *
  * <p>Reachable to unreachable: the agent did not answer for {@link MasterConfig#silenceMax}, or did not reregister with
- * a new master within {@link MasterConfig#reregisterTimeout}, and {@link UnreachablePolicy} allows it. Its tasks are
- * unreachable until it returns. Unreachable to gone: it was unreachable for {@link MasterConfig#goneAfter} during one
- * leadership and is no machine of {@link AgentTrust}, an operator marked it, or another agent has its address. Its
- * tasks are gone. If it returns nevertheless, its registration is refused; it kills the tasks and registers as a new
- * agent.
+ * a new master or after an announced restart within {@link MasterConfig#reregisterTimeout}, and
+ * {@link UnreachablePolicy} allows it. Its tasks are unreachable until it returns. Unreachable to gone: it was
+ * unreachable for {@link MasterConfig#goneAfter} during one leadership and is no machine of {@link AgentTrust}, an
+ * operator marked it, or another agent has its address. Its tasks are gone. If it returns nevertheless, its
+ * registration is refused; it kills the tasks and registers as a new agent.
  */
 final class AgentMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(AgentMonitor.class);
@@ -53,8 +53,8 @@ final class AgentMonitor {
         List<UnreachablePolicy.Silence> fleet = new ArrayList<>();
         long limit = state.config.silenceMax().toNanos();
         for (Agent agent : state.agents.registered()) {
-            fleet.add(
-                    new UnreachablePolicy.Silence(agent.id(), moment.nanos() - agent.lastMessageNanos(), limit, true));
+            long silent = moment.nanos() - agent.lastMessageNanos();
+            fleet.add(new UnreachablePolicy.Silence(agent.id(), silent, agent.silenceMaxNanos(limit), true));
         }
         long waited = moment.nanos() - state.begin.nanos();
         long wait = state.config.reregisterTimeout().toNanos();
@@ -82,6 +82,27 @@ final class AgentMonitor {
         if (heldBack == null) {
             removeLongUnreachable(moment);
         }
+    }
+
+    /**
+     * Gives an agent that is about to restart as much time as a new master gives it. This is not stored, because a new
+     * master waits as long. Returns false if the agent is not registered.
+     *
+     * @param awaited false takes that time back
+     */
+    boolean awaitRestart(AgentId id, boolean awaited, Moment moment) {
+        Agent agent = state.agents.find(id);
+        if (agent == null) {
+            return false;
+        }
+        Duration time = awaited ? state.config.reregisterTimeout() : Duration.ZERO;
+        agent.awaitUntil(moment.nanos() + time.toNanos());
+        if (awaited) {
+            LOG.info("agent {} is about to restart; waiting up to {} s for it", agent, time.toSeconds());
+        } else {
+            LOG.info("no longer waiting for the restart of agent {}", agent);
+        }
+        return true;
     }
 
     /** Why overdue agents are currently not marked as unreachable; null if there are none. */
@@ -124,7 +145,9 @@ final class AgentMonitor {
     }
 
     private void markUnreachable(Agent agent, Moment moment) {
-        LOG.warn("agent {} did not answer for {}; marking it as unreachable", agent, state.config.silenceMax());
+        Duration limit =
+                Duration.ofNanos(agent.silenceMaxNanos(state.config.silenceMax().toNanos()));
+        LOG.warn("agent {} did not answer for {}; marking it as unreachable", agent, limit);
         state.metrics.count("master.agents.unreachable");
         unreachableSince.put(agent.id(), moment.nanos());
         state.out.record(new RegistryRecord.AgentUnreachable(agent.id(), moment.now()));
@@ -135,7 +158,7 @@ final class AgentMonitor {
                 "host",
                 agent.info().hostname(),
                 "reason",
-                "did not answer for " + state.config.silenceMax().toSeconds() + " s");
+                "did not answer for " + limit.toSeconds() + " s");
         if (agent.isConnected()) {
             state.out.add(new Effect.Close(agent.connection(), "no answer to pings"));
         }

@@ -315,6 +315,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         return change((present, moment) -> present.deactivate(id, deactivation.apply(moment.now()), moment));
     }
 
+    @Override
+    public CompletableFuture<Boolean> awaitRestart(AgentId id, boolean awaited) {
+        return change((present, moment) -> present.awaitRestart(id, awaited, moment));
+    }
+
     /** Reactivates an agent. Returns false if it is unknown. */
     @Override
     public CompletableFuture<Boolean> reactivate(AgentId id) {

@@ -162,6 +162,11 @@ final class MasterCore {
         return known;
     }
 
+    /** See {@link AgentMonitor#awaitRestart}. */
+    boolean awaitRestart(AgentId id, boolean awaited, Moment moment) {
+        return agentMonitor.awaitRestart(id, awaited, moment);
+    }
+
     /** Reactivates an agent, for an operator. Returns false if it is unknown. */
     boolean reactivate(AgentId id) {
         return drains.reactivate(id);

@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operator's calls about one agent: {@code DRAIN_AGENT}, {@code DEACTIVATE_AGENT}, {@code REACTIVATE_AGENT} and
  * {@code MARK_AGENT_GONE}. In addition to Mesos' fields, a drain has {@code deadline} (a {@code DurationInfo}) and
- * {@code max_parallel}.
+ * {@code max_parallel}. {@code AWAIT_AGENT}, which announces a restart of its process, is not a call of Mesos.
  *
  * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/">Mesos: operator HTTP API</a>
  */
 final class AgentCalls {
     /** The types of these calls. */
-    static final Set<String> TYPES = Set.of("DRAIN_AGENT", "DEACTIVATE_AGENT", "REACTIVATE_AGENT", "MARK_AGENT_GONE");
+    static final Set<String> TYPES =
+            Set.of("DRAIN_AGENT", "DEACTIVATE_AGENT", "REACTIVATE_AGENT", "MARK_AGENT_GONE", "AWAIT_AGENT");
 
     private final MasterAccess access;
 
@@ -60,6 +61,10 @@ final class AgentCalls {
                         access.deactivate(id, now -> Deactivation.WITHOUT_DRAIN), known -> answer(known, 400, id));
             case "REACTIVATE_AGENT" -> Answers.answer(access.reactivate(id), known -> answer(known, 400, id));
             case "MARK_AGENT_GONE" -> Answers.answer(access.markGone(id), known -> answer(known, 404, id));
+            case "AWAIT_AGENT" ->
+                Answers.answer(
+                        access.awaitRestart(id, !call.path("cancel").asBoolean(false)),
+                        known -> answer(known, 400, id));
             default -> throw new IllegalStateException("unknown call " + type);
         };
     }

@@ -61,6 +61,13 @@ public interface MasterAccess {
      */
     CompletableFuture<Boolean> deactivate(AgentId id, Function<Instant, Deactivation> deactivation);
 
+    /**
+     * Keeps the tasks of an agent while its process restarts. Returns false if it is not registered.
+     *
+     * @param awaited false if the restart has failed
+     */
+    CompletableFuture<Boolean> awaitRestart(AgentId id, boolean awaited);
+
     /** Reactivates an agent. Returns false if it is unknown. */
     CompletableFuture<Boolean> reactivate(AgentId id);
 

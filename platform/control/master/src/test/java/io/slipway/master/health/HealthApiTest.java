@@ -298,6 +298,11 @@ class HealthApiTest {
         }
 
         @Override
+        public CompletableFuture<Boolean> awaitRestart(AgentId id, boolean awaited) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CompletableFuture<Boolean> reactivate(AgentId id) {
             throw new UnsupportedOperationException();
         }
