@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class ClusterLife {
     private static final Pattern REPAIR = Pattern.compile("'(slipway auth user add [^']*)'");
     private static final String STOLEN = "/root/stolen";
+    private static final String SLOW = "/run/systemd/system/slipway-agent.service.d";
 
     private final HostSite site;
     private final Installer installer;
@@ -72,6 +73,7 @@ final class ClusterLife {
 
     /**
      * The first invalid setting is found before any daemon is changed, the second when the first agent does not start.
+     * Its two starts take longer than an agent may otherwise be silent.
      */
     private void outlivesSettingsThatNoDaemonCanUse() {
         String second = site.host("a2").root("systemctl show -P MainPID slipway-agent");
@@ -79,7 +81,10 @@ final class ClusterLife {
         assertThat(planned.exitCode()).as(planned.said()).isEqualTo(2);
         assertThat(planned.said()).contains("'192.0.2.77' is not an address of this machine");
 
+        site.host("a1")
+                .root("mkdir " + SLOW + " && printf '[Service]\\nExecStartPre=sleep 38\\n' >" + SLOW + "/slow.conf");
         Commands.Outcome deployed = withSettings("agent-settings: {port: 22}", "deploy");
+        site.host("a1").root("rm -r " + SLOW + " && systemctl daemon-reload");
 
         assertThat(deployed.exitCode()).as(deployed.said()).isEqualTo(1);
         assertThat(deployed.said())

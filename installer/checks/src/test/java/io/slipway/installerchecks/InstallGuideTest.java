@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * the other commands work on the release under test.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.HISTORY})
-@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 240)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 320)
 class InstallGuideTest {
     private static final Path PAGE = Checkout.path("docs/cluster/install.md");
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.*?)^ *```$", Pattern.MULTILINE | Pattern.DOTALL);
@@ -93,7 +93,7 @@ class InstallGuideTest {
 
     /** One test for all blocks: none of them can be repeated without those before it. */
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Timeout(value = 35, unit = TimeUnit.MINUTES)
     void everyCommandWorksAsItStands() throws IOException {
         List<String> blocks = blocks(Files.readString(PAGE));
         assertThat(phases(String.join("", blocks)))

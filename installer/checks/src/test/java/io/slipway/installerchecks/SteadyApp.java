@@ -12,6 +12,8 @@ import java.util.Map;
 final class SteadyApp {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String SLEEP = "sleep 86321";
+    private static final String HISTORY = "journalctl --no-pager -o short -u slipway-agent"
+            + " | grep -E 'steady|egistered|Stopping|Started|Failed to start' | tail -n 18 | cut -c 8-240";
 
     private final List<TestHost> agents;
     private Map<TestHost, String> running = Map.of();
@@ -42,9 +44,14 @@ final class SteadyApp {
         return processes;
     }
 
-    /** Checks that the processes are still the original ones. */
+    /** Checks that the processes are still the original ones. A failure shows what the agent did with the task. */
     void isUntouched() {
-        assertThat(look()).isEqualTo(running);
+        look().forEach((host, now) -> {
+            if (!now.equals(running.get(host))) {
+                throw new AssertionError("the app's process on " + host.name() + " was "
+                        + running.get(host).strip() + " and is now '" + now.strip() + "':\n" + host.root(HISTORY));
+            }
+        });
     }
 
     /** Checks that no process is left. */

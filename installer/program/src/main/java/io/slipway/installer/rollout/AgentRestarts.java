@@ -1,5 +1,6 @@
 package io.slipway.installer.rollout;
 
+import io.slipway.client.Nodes;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
 import java.time.Duration;
@@ -58,7 +59,10 @@ final class AgentRestarts {
         work.on(others, starting, plan, "agent started");
         Restart restart = new Restart(setting, work, "agent", plan);
         for (Node agent : running) {
-            restart.of(agent, starting, () -> registered(plan.keySet(), List.of(agent)));
+            announce(plan.keySet(), agent, true);
+            if (!restart.of(agent, starting, () -> registered(plan.keySet(), List.of(agent)))) {
+                announce(plan.keySet(), agent, false);
+            }
             if (work.hasFailed(agent) && restart.isReconfigured(agent)) {
                 throw new RolloutException("agent " + agent.address()
                         + " does not start with its new configuration, so the remaining agents keep theirs: "
@@ -74,6 +78,28 @@ final class AgentRestarts {
             }
         }
         registered(plan.keySet(), others);
+    }
+
+    /**
+     * A failed start and one with the previous configuration can take longer than an agent may be silent. The leader
+     * would then replace its tasks. The restart does not depend on the answer: masters before 0.3.0 refuse the call.
+     *
+     * @param awaited false if the agent will not come back by itself
+     */
+    private void announce(Collection<Node> nodes, Node agent, boolean awaited) {
+        Poller.poll(() -> {
+                    Nodes known = setting.cluster().at(master(nodes)).nodes();
+                    known.list().stream()
+                            .filter(one -> one.hostname().equals(agent.address()))
+                            .forEach(one -> known.awaitRestart(one.id(), awaited));
+                    return Optional.empty();
+                })
+                .ifPresent(why -> setting.state()
+                        .log(agent.spec().address(), "the masters were not told about the restart: " + why));
+    }
+
+    private static Node master(Collection<Node> nodes) {
+        return nodes.stream().filter(node -> node.spec().isMaster()).findFirst().orElseThrow();
     }
 
     private List<Node> agents(Collection<Node> nodes) {
@@ -109,10 +135,7 @@ final class AgentRestarts {
     private void registered(Collection<Node> nodes, List<Node> agents) {
         List<Node> awaited =
                 agents.stream().filter(node -> !work.hasFailed(node)).toList();
-        Node master = nodes.stream()
-                .filter(node -> node.spec().isMaster())
-                .findFirst()
-                .orElseThrow();
+        Node master = master(nodes);
         List<Node> missing = new ArrayList<>(awaited);
         try {
             Poller.until(setting.clock(), LIMIT, "agents to register", () -> {

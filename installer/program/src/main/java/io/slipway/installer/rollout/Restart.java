@@ -67,14 +67,15 @@ final class Restart {
      *
      * @param chosen the steps, including that of the service
      * @param awaited returns when the daemon is ready; otherwise throws an exception, or marks the node as failed
+     * @return whether the daemon runs, if only with its previous configuration
      */
-    void of(Node node, StepRunner.Choice chosen, Runnable awaited) {
+    boolean of(Node node, StepRunner.Choice chosen, Runnable awaited) {
         boolean reconfigured = isReconfigured(node);
         if (reconfigured) {
             onHost(node, steps -> steps.saveConfiguration(role)).ifPresent(failure -> work.fail(node.spec(), failure));
         }
         if (work.hasFailed(node)) {
-            return; // nothing was changed
+            return false; // nothing was changed
         }
         work.on(List.of(node), chosen, plan, role + " restarted");
         if (!work.hasFailed(node)) {
@@ -87,9 +88,7 @@ final class Restart {
                         "see 'journalctl -u " + Layout.unit(role) + "' there");
             }
         }
-        if (reconfigured && work.hasFailed(node)) {
-            restorePrevious(node);
-        }
+        return !work.hasFailed(node) || (reconfigured && restorePrevious(node));
     }
 
     private interface HostAction {
@@ -104,11 +103,14 @@ final class Restart {
         return outcome.failure();
     }
 
-    private void restorePrevious(Node node) {
-        String now = onHost(node, steps -> steps.restoreConfiguration(role))
-                .map(failure -> "Its previous configuration was restored, but it does not start with that either: "
-                        + failure.found())
+    /** Returns whether the daemon has started. */
+    private boolean restorePrevious(Node node) {
+        Optional<HostException> failed = onHost(node, steps -> steps.restoreConfiguration(role));
+        String now = failed.map(
+                        failure -> "Its previous configuration was restored, but it does not start with that either: "
+                                + failure.found())
                 .orElse("It runs with its previous configuration again");
         work.updateFailure(node.spec(), now + "; correct the new one in cluster.yaml");
+        return failed.isEmpty();
     }
 }

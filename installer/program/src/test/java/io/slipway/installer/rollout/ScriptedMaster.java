@@ -23,6 +23,12 @@ final class ScriptedMaster implements Cluster {
     /** The changes that were requested, such as {@code drain a1}. */
     final List<String> orders = new ArrayList<>();
 
+    /** The announced restarts of agents, such as {@code await a1} and {@code cancel a1}. */
+    final List<String> restarts = new ArrayList<>();
+
+    /** Whether it takes such announcements; 0.2.0 does not. */
+    boolean awaits = true;
+
     /** The number of following requests that fail. */
     int failing;
 
@@ -167,7 +173,19 @@ final class ScriptedMaster implements Cluster {
                 .toList());
     }
 
+    private HttpResponse await(Json call) {
+        if (!awaits) {
+            return HttpResponse.text(400, "unknown type");
+        }
+        String host = call.at("agent_id", "value").text("").replace("id-of-", "");
+        restarts.add((call.get("cancel").flag(false) ? "cancel " : "await ") + host);
+        return HttpResponse.empty(200);
+    }
+
     private HttpResponse operate(Json call) {
+        if (call.get("type").text("").equals("AWAIT_AGENT")) {
+            return await(call.get("await_agent"));
+        }
         boolean drain = call.get("type").text("").equals("DRAIN_AGENT");
         String host = call.get(drain ? "drain_agent" : "mark_agent_gone")
                 .at("agent_id", "value")
