@@ -1,6 +1,9 @@
 package io.slipway.installer.rollout;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.Nodes;
+import io.slipway.installer.credentials.CredentialsException;
+import io.slipway.installer.host.HostException;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
 import java.time.Duration;
@@ -60,9 +63,10 @@ final class AgentRestarts {
         Restart restart = new Restart(setting, work, "agent", plan);
         for (Node agent : running) {
             announce(plan.keySet(), agent, true);
-            if (!restart.of(agent, starting, () -> registered(plan.keySet(), List.of(agent)))) {
-                announce(plan.keySet(), agent, false);
+            if (restart.of(agent, starting, () -> registered(plan.keySet(), List.of(agent))) && work.hasFailed(agent)) {
+                missingAfterWait(plan.keySet(), List.of(agent)); // it runs with its previous configuration
             }
+            announce(plan.keySet(), agent, false);
             if (work.hasFailed(agent) && restart.isReconfigured(agent)) {
                 throw new RolloutException("agent " + agent.address()
                         + " does not start with its new configuration, so the remaining agents keep theirs: "
@@ -84,18 +88,19 @@ final class AgentRestarts {
      * A failed start and one with the previous configuration can take longer than an agent may be silent. The leader
      * would then replace its tasks. The restart does not depend on the answer: masters before 0.3.0 refuse the call.
      *
-     * @param awaited false if the agent will not come back by itself
+     * @param awaited false when the restart is over
      */
     private void announce(Collection<Node> nodes, Node agent, boolean awaited) {
-        Poller.poll(() -> {
-                    Nodes known = setting.cluster().at(master(nodes)).nodes();
-                    known.list().stream()
-                            .filter(one -> one.hostname().equals(agent.address()))
-                            .forEach(one -> known.awaitRestart(one.id(), awaited));
-                    return Optional.empty();
-                })
-                .ifPresent(why -> setting.state()
-                        .log(agent.spec().address(), "the masters were not told about the restart: " + why));
+        try {
+            Nodes known = setting.cluster().at(master(nodes)).nodes();
+            known.all().stream()
+                    .filter(one -> one.hostname().equals(agent.address()))
+                    .findFirst()
+                    .ifPresent(one -> known.awaitRestart(one.id(), awaited));
+        } catch (ClientException | HostException e) {
+            CredentialsException.rethrow(e);
+            setting.state().log(agent.spec().address(), "the masters were not told of the restart: " + e.getMessage());
+        }
     }
 
     private static Node master(Collection<Node> nodes) {
@@ -135,6 +140,15 @@ final class AgentRestarts {
     private void registered(Collection<Node> nodes, List<Node> agents) {
         List<Node> awaited =
                 agents.stream().filter(node -> !work.hasFailed(node)).toList();
+        missingAfterWait(nodes, awaited)
+                .forEach(node -> work.fail(
+                        node.spec(),
+                        "the agent is running but not registered",
+                        "see 'journalctl -u slipway-agent' there"));
+    }
+
+    /** Waits until agents have registered, and returns those that have not. */
+    private List<Node> missingAfterWait(Collection<Node> nodes, List<Node> awaited) {
         Node master = master(nodes);
         List<Node> missing = new ArrayList<>(awaited);
         try {
@@ -144,9 +158,9 @@ final class AgentRestarts {
                 missing.addAll(now);
                 return missing.stream().findFirst().map(node -> node.address() + " is not registered");
             });
+            return List.of();
         } catch (RolloutException e) {
-            missing.forEach(node -> work.fail(
-                    node.spec(), "the agent is running but not registered", "see 'journalctl -u slipway-agent' there"));
+            return missing;
         }
     }
 }

@@ -37,16 +37,18 @@ class AgentRestartsTest {
     void announcesEachRestart() throws IOException {
         cluster.deploy(CHANGED);
 
-        assertThat(master.restarts).containsExactly("await 10.0.0.4", "await 10.0.0.5");
+        assertThat(master.restarts)
+                .containsExactly("await 10.0.0.4", "cancel 10.0.0.4", "await 10.0.0.5", "cancel 10.0.0.5");
     }
 
     @Test
-    void anAgentWithItsPreviousConfigurationIsStillAwaited() {
+    void anAgentWithItsPreviousConfigurationIsAwaitedUntilItIsBack() {
+        master.looksUntilBack = 4;
         String typo = HOSTS + "agent-settings: {allow-host: " + FolderMachine.REFUSED_AT_START + "}";
 
         assertThatThrownBy(() -> cluster.deploy(typo)).hasMessageContaining("previous configuration again");
 
-        assertThat(master.restarts).containsExactly("await 10.0.0.4");
+        assertThat(master.restarts).containsExactly("await 10.0.0.4", "back 10.0.0.4", "cancel 10.0.0.4");
     }
 
     @Test

@@ -26,6 +26,9 @@ final class ScriptedMaster implements Cluster {
     /** The announced restarts of agents, such as {@code await a1} and {@code cancel a1}. */
     final List<String> restarts = new ArrayList<>();
 
+    /** For how many requests an agent is missing after such an announcement. Then {@code back a1} is noted. */
+    int looksUntilBack;
+
     /** Whether it takes such announcements; 0.2.0 does not. */
     boolean awaits = true;
 
@@ -49,6 +52,7 @@ final class ScriptedMaster implements Cluster {
     private final Set<String> away = new HashSet<>();
     private String silent = "";
     private int silences;
+    private String restarting = "";
 
     /** @param list the list that contains the agent: {@code slaves} or {@code unreachable} */
     ScriptedMaster with(String hostname, String list) {
@@ -153,6 +157,10 @@ final class ScriptedMaster implements Cluster {
     }
 
     private String slaves() {
+        if (!restarting.isEmpty() && looksUntilBack-- == 0) {
+            restarts.add("back " + restarting);
+            restarting = "";
+        }
         return Json.object()
                 .with("slaves", list("slaves"))
                 .with("unreachable", list("unreachable"))
@@ -161,7 +169,8 @@ final class ScriptedMaster implements Cluster {
 
     private Json list(String name) {
         return Json.array(agents.entrySet().stream()
-                .filter(agent -> agent.getValue().equals(name))
+                .filter(agent ->
+                        agent.getValue().equals(name) && !agent.getKey().equals(restarting))
                 .map(agent -> {
                     String host = agent.getKey();
                     Json one = Json.object().with("id", "id-of-" + host).with("hostname", host);
@@ -179,6 +188,7 @@ final class ScriptedMaster implements Cluster {
         }
         String host = call.at("agent_id", "value").text("").replace("id-of-", "");
         restarts.add((call.get("cancel").flag(false) ? "cancel " : "await ") + host);
+        restarting = looksUntilBack > 0 ? host : "";
         return HttpResponse.empty(200);
     }
 

@@ -90,7 +90,7 @@ public final class Nodes {
      * Announces a restart of an agent's process, so that its tasks are not replaced if that is slow. Masters before
      * 0.3.0 answer with status 400.
      *
-     * @param awaited false takes the announcement back
+     * @param awaited false when the restart is over
      */
     public void awaitRestart(String agentId, boolean awaited) {
         operate("AWAIT_AGENT", "await_agent", agent(agentId).with("cancel", !awaited));

@@ -38,6 +38,7 @@ final class AgentMonitor {
     private final TaskFlow taskFlow;
     private final UnreachablePolicy unreachablePolicy;
     private final Map<AgentId, Long> unreachableSince = new HashMap<>();
+    private final Map<AgentId, Long> restartingUntil = new HashMap<>();
     private @Nullable String heldBack;
 
     AgentMonitor(State state, Offering offering, TaskFlow taskFlow) {
@@ -51,14 +52,15 @@ final class AgentMonitor {
     void tick(Moment moment) {
         ping(moment);
         List<UnreachablePolicy.Silence> fleet = new ArrayList<>();
-        long limit = state.config.silenceMax().toNanos();
+        restartingUntil.values().removeIf(until -> until - moment.nanos() <= 0);
         for (Agent agent : state.agents.registered()) {
             long silent = moment.nanos() - agent.lastMessageNanos();
-            fleet.add(new UnreachablePolicy.Silence(agent.id(), silent, agent.silenceMaxNanos(limit), true));
+            fleet.add(new UnreachablePolicy.Silence(
+                    agent.id(), silent, limit(agent.id(), silent, state.config.silenceMax(), moment), true));
         }
         long waited = moment.nanos() - state.begin.nanos();
-        long wait = state.config.reregisterTimeout().toNanos();
         for (AgentId id : state.agents.awaited().keySet()) {
+            long wait = limit(id, waited, state.config.reregisterTimeout(), moment);
             fleet.add(new UnreachablePolicy.Silence(id, waited, wait, false));
         }
         UnreachablePolicy.Verdict verdict = unreachablePolicy.evaluate(fleet, moment.nanos());
@@ -84,23 +86,29 @@ final class AgentMonitor {
         }
     }
 
+    /** The nanoseconds of silence after which an agent is overdue: more than usual while it restarts. */
+    private long limit(AgentId id, long silentNanos, Duration usual, Moment moment) {
+        Long until = restartingUntil.get(id);
+        return until == null ? usual.toNanos() : Math.max(usual.toNanos(), silentNanos + until - moment.nanos());
+    }
+
     /**
      * Gives an agent that is about to restart as much time as a new master gives it. This is not stored, because a new
-     * master waits as long. Returns false if the agent is not registered.
+     * master waits as long. A new session does not end it: after a change of the leader, that may be one of the old
+     * process. Returns false if the agent is unknown or unreachable.
      *
-     * @param awaited false takes that time back
+     * @param awaited false when the restart is over
      */
     boolean awaitRestart(AgentId id, boolean awaited, Moment moment) {
-        Agent agent = state.agents.find(id);
-        if (agent == null) {
+        if (state.agents.find(id) == null && !state.agents.awaited().containsKey(id)) {
             return false;
         }
-        Duration time = awaited ? state.config.reregisterTimeout() : Duration.ZERO;
-        agent.awaitUntil(moment.nanos() + time.toNanos());
         if (awaited) {
-            LOG.info("agent {} is about to restart; waiting up to {} s for it", agent, time.toSeconds());
+            Duration time = state.config.reregisterTimeout();
+            restartingUntil.put(id, moment.nanos() + time.toNanos());
+            LOG.info("agent {} is about to restart; waiting up to {} s for it", id, time.toSeconds());
         } else {
-            LOG.info("no longer waiting for the restart of agent {}", agent);
+            restartingUntil.remove(id);
         }
         return true;
     }
@@ -145,9 +153,7 @@ final class AgentMonitor {
     }
 
     private void markUnreachable(Agent agent, Moment moment) {
-        Duration limit =
-                Duration.ofNanos(agent.silenceMaxNanos(state.config.silenceMax().toNanos()));
-        LOG.warn("agent {} did not answer for {}; marking it as unreachable", agent, limit);
+        LOG.warn("agent {} did not answer for {}; marking it as unreachable", agent, state.config.silenceMax());
         state.metrics.count("master.agents.unreachable");
         unreachableSince.put(agent.id(), moment.nanos());
         state.out.record(new RegistryRecord.AgentUnreachable(agent.id(), moment.now()));
@@ -158,7 +164,7 @@ final class AgentMonitor {
                 "host",
                 agent.info().hostname(),
                 "reason",
-                "did not answer for " + limit.toSeconds() + " s");
+                "did not answer for " + state.config.silenceMax().toSeconds() + " s");
         if (agent.isConnected()) {
             state.out.add(new Effect.Close(agent.connection(), "no answer to pings"));
         }

@@ -48,12 +48,28 @@ class AgentRestartsTest {
     }
 
     @Test
-    void theUsualLimitAppliesOnceTheAgentIsBack() {
+    void theUsualLimitAppliesOnceTheRestartIsOver() {
         agent.disconnect();
         agent.register();
+        assertThat(await(",\"cancel\":true")).isEqualTo(200);
         agent.disconnect();
         bench.pass(USUAL_LIMIT);
 
+        assertThat(framework.takeStates()).containsExactly(TaskState.TASK_UNREACHABLE);
+    }
+
+    /** In an upgrade, the first agent restarts right after the leader. */
+    @Test
+    void aNewMasterAwaitsAnAgentWhoseOldProcessReconnectsFirst() {
+        bench.restart();
+        assertThat(await("")).isEqualTo(200);
+        agent.register();
+        framework.subscribe();
+        agent.disconnect();
+        bench.pass(Duration.ofMinutes(9));
+
+        assertThat(framework.takeStates()).doesNotContain(TaskState.TASK_UNREACHABLE);
+        bench.pass(Duration.ofMinutes(2));
         assertThat(framework.takeStates()).containsExactly(TaskState.TASK_UNREACHABLE);
     }
 

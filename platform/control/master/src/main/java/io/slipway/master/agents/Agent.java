@@ -28,7 +28,6 @@ public final class Agent {
     private @Nullable Instant reregisteredAt;
     private long lastMessageNanos;
     private long pingedNanos;
-    private @Nullable Long awaitedUntilNanos;
     private Duration spread = Duration.ZERO;
     private List<Pressure> pressures = List.of();
     private FromAgent.@Nullable Usage usage;
@@ -46,7 +45,6 @@ public final class Agent {
         info = newInfo;
         lastMessageNanos = nowNanos;
         pingedNanos = nowNanos;
-        awaitedUntilNanos = null;
         pressures = List.of(); // the agent reports them again
         usage = null;
     }
@@ -64,16 +62,6 @@ public final class Agent {
     /** The agent sent a message. */
     public void messageReceived(long nowNanos) {
         lastMessageNanos = nowNanos;
-    }
-
-    /** The agent may be silent until this time, or until its next session if that begins earlier. */
-    public void awaitUntil(long nanos) {
-        awaitedUntilNanos = nanos;
-    }
-
-    /** How long after its last message it is overdue: the usual time, or longer while it is awaited. */
-    public long silenceMaxNanos(long usualNanos) {
-        return awaitedUntilNanos == null ? usualNanos : Math.max(usualNanos, awaitedUntilNanos - lastMessageNanos);
     }
 
     /** A ping was sent to the agent. */

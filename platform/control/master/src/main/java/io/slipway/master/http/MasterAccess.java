@@ -62,9 +62,9 @@ public interface MasterAccess {
     CompletableFuture<Boolean> deactivate(AgentId id, Function<Instant, Deactivation> deactivation);
 
     /**
-     * Keeps the tasks of an agent while its process restarts. Returns false if it is not registered.
+     * Keeps the tasks of an agent while its process restarts. Returns false if it is unknown or unreachable.
      *
-     * @param awaited false if the restart has failed
+     * @param awaited false when the restart is over
      */
     CompletableFuture<Boolean> awaitRestart(AgentId id, boolean awaited);
 
