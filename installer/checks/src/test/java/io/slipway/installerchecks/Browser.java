@@ -5,7 +5,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.TimeoutError;
-import io.slipway.testing.Commands;
+import io.slipway.testing.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ final class Browser implements AutoCloseable {
     private final Page page;
 
     Browser() {
-        Path chromium = Path.of(Commands.run("sh", "-c", "command -v chromium").strip());
+        Path chromium = Checkout.path("platform/test/testing/browser/chromium");
         page = playwright
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()

@@ -105,7 +105,7 @@ class PipelineSystemTest {
         Path profile = Files.createDirectories(folder.resolve("chromium"));
         Path output = folder.resolve("page.html");
         Process browser = new ProcessBuilder(
-                        "chromium",
+                        Checkout.path("platform/test/testing/browser/chromium").toString(),
                         "--headless",
                         "--no-sandbox",
                         "--disable-gpu",

@@ -11,13 +11,12 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import java.nio.file.Files;
+import io.slipway.testing.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The machine's Chromium, driven by Playwright, with one tab. It finds things by their words, as people do. */
 final class UiBrowser implements AutoCloseable {
@@ -43,21 +42,13 @@ final class UiBrowser implements AutoCloseable {
         browser = playwright
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
-                        .setExecutablePath(chromium())
+                        .setExecutablePath(Checkout.path("platform/test/testing/browser/chromium"))
                         .setArgs(List.of(
                                 "--no-proxy-server",
                                 "--disable-gpu",
                                 "--host-resolver-rules=MAP " + PLAIN_HOST + " 127.0.0.1")));
         PlaywrightAssertions.setDefaultAssertionTimeout(LIMIT_MS);
         forget();
-    }
-
-    private static Path chromium() {
-        return Stream.of(System.getenv("PATH").split(":"))
-                .map(folder -> Path.of(folder, "chromium"))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("chromium is not on the PATH"));
     }
 
     /** Starts again without cookies and storage. */

@@ -15,6 +15,7 @@ import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.SampleRollups;
+import io.slipway.testing.Checkout;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -87,7 +88,7 @@ class PageTest {
     private String page(String address) throws IOException, InterruptedException {
         Path output = folder.resolve("page.html");
         Process browser = new ProcessBuilder(
-                        "chromium",
+                        Checkout.path("platform/test/testing/browser/chromium").toString(),
                         "--headless",
                         "--no-sandbox",
                         "--disable-gpu",
