@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -62,11 +63,11 @@ final class AgentRestarts {
         work.on(others, starting, plan, "agent started");
         Restart restart = new Restart(setting, work, "agent", plan);
         for (Node agent : running) {
-            announce(plan.keySet(), agent, true);
+            tellMasters(plan.keySet(), agent, Nodes::announceRestart);
             if (restart.of(agent, starting, () -> registered(plan.keySet(), List.of(agent))) && work.hasFailed(agent)) {
                 missingAfterWait(plan.keySet(), List.of(agent)); // it runs with its previous configuration
             }
-            announce(plan.keySet(), agent, false);
+            tellMasters(plan.keySet(), agent, Nodes::endRestart);
             if (work.hasFailed(agent) && restart.isReconfigured(agent)) {
                 throw new RolloutException("agent " + agent.address()
                         + " does not start with its new configuration, so the remaining agents keep theirs: "
@@ -87,16 +88,14 @@ final class AgentRestarts {
     /**
      * A failed start and one with the previous configuration can take longer than an agent may be silent. The leader
      * would then replace its tasks. The restart does not depend on the answer: masters before 0.3.0 refuse the call.
-     *
-     * @param awaited false when the restart is over
      */
-    private void announce(Collection<Node> nodes, Node agent, boolean awaited) {
+    private void tellMasters(Collection<Node> nodes, Node agent, BiConsumer<Nodes, String> call) {
         try {
             Nodes known = setting.cluster().at(master(nodes)).nodes();
             known.all().stream()
                     .filter(one -> one.hostname().equals(agent.address()))
                     .findFirst()
-                    .ifPresent(one -> known.awaitRestart(one.id(), awaited));
+                    .ifPresent(one -> call.accept(known, one.id()));
         } catch (ClientException | HostException e) {
             CredentialsException.rethrow(e);
             setting.state().log(agent.spec().address(), "the masters were not told of the restart: " + e.getMessage());

@@ -88,12 +88,15 @@ public final class Nodes {
 
     /**
      * Announces a restart of an agent's process, so that its tasks are not replaced if that is slow. Masters before
-     * 0.3.0 answer with status 400.
-     *
-     * @param awaited false when the restart is over
+     * 0.3.0 refuse it.
      */
-    public void awaitRestart(String agentId, boolean awaited) {
-        operate("AWAIT_AGENT", "await_agent", agent(agentId).with("cancel", !awaited));
+    public void announceRestart(String agentId) {
+        operate("AWAIT_AGENT", "await_agent", agent(agentId));
+    }
+
+    /** Reports that an announced restart is over, whether it has worked or not. */
+    public void endRestart(String agentId) {
+        operate("AWAIT_AGENT", "await_agent", agent(agentId).with("cancel", true));
     }
 
     /** Marks an agent as gone, permanently: its tasks are replaced, and end if it comes back. */
