@@ -57,6 +57,23 @@ class CiTest {
     }
 
     @Test
+    void doesNotReportAFailureBeforeThePoolHasContactedAController() {
+        door.on("GET /service/new/v1/status", 200, """
+            {"controllers":[
+              {"name":"a","url":"http://a","reachable":false,"problem":"not contacted yet","contacted":false},
+              {"name":"b","url":null,"reachable":false,"problem":"not contacted yet","contacted":false},
+              {"name":"c","url":"http://c","reachable":false,"problem":"401","contacted":true}]}
+            """);
+
+        assertThat(CommandRun.of(door, "ci", "status", "--service", "new").out())
+                .startsWith("""
+            Controller a at http://a: not contacted yet
+            Controller b: not contacted yet
+            Controller c at http://c does not respond: 401
+            """);
+    }
+
+    @Test
     void showsAgentsAndTheCpuTimeOfJobs() {
         assertThat(CommandRun.of(door, "ci", "agents").out()).isEqualTo("""
             AGENT               CONTROLLER  TEMPLATE  STATE     DURATION  NODE

@@ -59,6 +59,9 @@ final class PoolReport {
     private static String controller(Json controller) {
         String name = "Controller " + controller.get("name").text("?");
         String url = controller.get("url").text("");
+        if (!controller.get("contacted").flag(true)) { // earlier pools do not have the field
+            return name + (url.isEmpty() ? "" : " at " + url) + ": not contacted yet";
+        }
         int queued = controller.get("queue").items().size();
         return controller.get("reachable").flag(false)
                 ? name + " at " + url + ": "

@@ -63,8 +63,9 @@ function Pool({ service }) {
     <${Card} title=${html`<a href=${links.service(service.id)}>${service.id}</a>`} aside=${aside}>
       ${service.ready === 0 ? html`<p>The pool is not ready. ${sentence(service.reason)}</p>` : html`
         <${Loaded} state=${state}>${status => html`
-          ${status.controllers.filter(one => !one.reachable).map(one =>
-            html`<${Note} kind="bad">Jenkins ${one.name} is unreachable: ${one.problem}<//>`)}
+          ${status.controllers.filter(one => !one.reachable).map(one => one.contacted === false
+            ? html`<${Note} kind="wait">The pool waits for the first response of Jenkins ${one.name}.<//>`
+            : html`<${Note} kind="bad">Jenkins ${one.name} is unreachable: ${one.problem}<//>`)}
           <${Table} label="Templates" columns=${templates(status)} rows=${status.templates} />
           <h3>Agents</h3>
           <${Table} label="Agents" columns=${AGENTS} rows=${status.agents.slice(0, ROWS_MAX)} />

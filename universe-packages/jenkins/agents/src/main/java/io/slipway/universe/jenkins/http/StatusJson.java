@@ -23,6 +23,7 @@ final class StatusJson {
             one.put("problem", controller.problem());
             ArrayNode queue = one.putArray("queue");
             controller.queue().forEach(waiting -> waiting(waiting, queue.addObject()));
+            one.put("contacted", controller.contacted());
         });
         ArrayNode templates = json.putArray("templates");
         status.templates().forEach(template -> {

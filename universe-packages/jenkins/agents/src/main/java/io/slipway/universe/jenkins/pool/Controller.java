@@ -23,6 +23,8 @@ final class Controller {
     /** Why it is unreachable; null if it is reachable. */
     @Nullable
     String problem = "not contacted yet";
+    /** False until it has responded or failed for the first time. */
+    boolean contacted;
 
     private Instant problemSince = Instant.MIN.plusSeconds(1);
 
@@ -51,6 +53,7 @@ final class Controller {
     void failed(String reason, Instant now) {
         problem = reason;
         problemSince = now;
+        contacted = true;
     }
 
     boolean hasFailedSince(Instant then) {
@@ -62,6 +65,7 @@ final class Controller {
         if (problem != null && !queueAt.isBefore(problemSince) && !nodesAt.isBefore(problemSince)) {
             problem = null;
             reachableSince = asked;
+            contacted = true;
         }
     }
 

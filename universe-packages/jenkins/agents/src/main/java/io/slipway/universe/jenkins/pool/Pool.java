@@ -139,13 +139,13 @@ public final class Pool {
     /**
      * Reports that a controller did not respond, or that its response was invalid.
      *
-     * @return whether it was reachable before
+     * @return whether this begins an outage, as the failure of the first request does
      */
     public boolean unreachable(String name, String problem, Instant now) {
         Controller controller = controller(name);
-        boolean before = controller.problem == null;
+        boolean begins = controller.problem == null || !controller.contacted;
         controller.failed(problem, now);
-        return before;
+        return begins;
     }
 
     /**

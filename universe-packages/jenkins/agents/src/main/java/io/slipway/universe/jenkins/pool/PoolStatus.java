@@ -14,8 +14,14 @@ public record PoolStatus(
         Map<String, SavedState.Usage> jobs,
         List<Broken> broken) {
 
-    /** @param problem why it is unreachable; null if it is reachable */
-    public record ControllerStatus(String name, @Nullable String problem, List<Waiting> queue) {}
+    /**
+     * A controller and its queue.
+     *
+     * @param contacted false until it has responded or failed for the first time
+     * @param problem why it is unreachable; null if it is reachable
+     */
+    public record ControllerStatus(
+            String name, boolean contacted, @Nullable String problem, List<Waiting> queue) {}
 
     /**
      * A build in the queue.

@@ -39,7 +39,7 @@ record StatusReporter(
         List<PoolStatus.Waiting> queue = controller.queue.stream()
                 .map(item -> waiting(controller, matcher, item, now))
                 .toList();
-        return new PoolStatus.ControllerStatus(controller.name, controller.problem, queue);
+        return new PoolStatus.ControllerStatus(controller.name, controller.contacted, controller.problem, queue);
     }
 
     private PoolStatus.Waiting waiting(

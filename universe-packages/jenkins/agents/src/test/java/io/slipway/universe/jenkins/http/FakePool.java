@@ -43,6 +43,7 @@ public final class FakePool implements PoolAccess {
         PoolStatus status = new PoolStatus(
                 List.of(new PoolStatus.ControllerStatus(
                         "ci",
+                        true,
                         null,
                         List.of(new PoolStatus.Waiting(item, "gpu", null, "no template has the label 'gpu'")))),
                 List.of(new PoolStatus.TemplateStatus(LINUX, 3, null)),
