@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +110,15 @@ class JenkinsSystemTest {
         return done.out();
     }
 
+    /** Repeats a command until a part of its output matches the regular expression. */
+    private void awaitOutput(String expression, String... arguments) {
+        Pattern pattern = Pattern.compile(expression);
+        Slipway.await(
+                "'" + String.join(" ", arguments) + "' to print " + expression,
+                SOON,
+                () -> pattern.matcher(cli(arguments)).find() ? true : null);
+    }
+
     private JsonNode pool() {
         return slipway.json("/service/jenkins-agents/v1/status");
     }
@@ -138,13 +148,22 @@ class JenkinsSystemTest {
 
     @Test
     @Order(2)
-    void startsAnAgentForEachQueuedBuildAndStopsIdleAgents() {
+    void startsAnAgentForEachQueuedBuildAndStopsIdleAgents() throws IOException {
+        // No build ends before all have begun: else the first agent takes the build of one that starts slowly.
+        Path allBegun = folder.resolve("all-begun");
         for (int i = 0; i < BUILDS; i++) {
-            jenkins.create("build" + i, "linux", "echo built by $NODE_NAME; sleep 3");
+            jenkins.create("build" + i, "linux", "echo built by $NODE_NAME; " + waitFor(allBegun));
         }
         for (int i = 0; i < BUILDS; i++) {
             jenkins.build("build" + i);
         }
+        Slipway.await(
+                "the pool to see all builds run",
+                SOON,
+                () -> Collections.frequency(pool().path("agents").findValuesAsText("state"), "busy") == BUILDS
+                        ? true
+                        : null);
+        Files.createFile(allBegun);
         Set<String> nodes = new HashSet<>();
         for (int i = 0; i < BUILDS; i++) {
             JsonNode build = jenkins.awaitBuild("build" + i, 1, SOON);
@@ -160,6 +179,11 @@ class JenkinsSystemTest {
                 .as("the pool's own log")
                 .contains("subscribed at master")
                 .doesNotContain("DEBUG");
+    }
+
+    /** A script that ends when the file exists. */
+    private static String waitFor(Path file) {
+        return "until [ -e '" + file + "' ]; do sleep 1; done";
     }
 
     private String templates() {
@@ -237,10 +261,7 @@ class JenkinsSystemTest {
                     : null;
         });
         assertThat(cli("ci", "agents")).contains(agent, "idle");
-        Slipway.await(
-                "its log to report the connection",
-                SOON,
-                () -> cli("ci", "logs", agent).contains("Connected") ? true : null);
+        awaitOutput("Connected", "ci", "logs", agent);
         cli("ci", "scale", "linux", "--min", "0");
         awaitNoAgents();
     }
@@ -266,22 +287,28 @@ class JenkinsSystemTest {
                 "jenkins-agents",
                 "{\"service\":{\"name\":\"strangers\"}," + AGENTS + ",\"controller\":{\"token\":\"strangers/token\","
                         + "\"connection\":\"" + connection() + "\"}}");
-        String status = Slipway.await("the other pool to contact the controller", SOON, () -> {
-            String page = cli("ci", "status", "--service", "strangers");
-            return page.contains("does not respond") ? page : null;
-        });
-        assertThat(status).containsAnyOf("401", "403");
-        cli("package", "uninstall", "jenkins-agents", "--app-id", "/strangers");
-        assertThat(pool().at("/controllers/0/reachable").asBoolean()).isTrue();
+        try {
+            // A busy controller can let a request time out before it refuses the next.
+            awaitOutput("does not respond: .*\\b40[13]\\b", "ci", "status", "--service", "strangers");
+            awaitOutput("controller jenkins is unreachable", "app", "log", "strangers", "--lines", "1000");
+        } finally {
+            cli("package", "uninstall", "jenkins-agents", "--app-id", "/strangers");
+        }
+        Slipway.await(
+                "the first pool to reach the controller",
+                SOON,
+                () -> pool().at("/controllers/0/reachable").asBoolean() ? true : null);
     }
 
     @Test
     @Order(8)
-    void aKilledPoolLeavesNoNodesOrTasks() {
-        jenkins.create("long", "linux", "sleep 8");
+    void aKilledPoolLeavesNoNodesOrTasks() throws IOException {
+        Path killed = folder.resolve("pool-killed");
+        jenkins.create("long", "linux", waitFor(killed) + "; sleep 8");
         jenkins.build("long");
         Slipway.await("an agent to work", SOON, () -> jenkins.isBuilding("long", 1) ? true : null);
         kill("jenkins-agents");
+        Files.createFile(killed);
 
         assertThat(jenkins.awaitBuild("long", 1, SOON).path("result").asText())
                 .as(jenkins.console("long", 1))
