@@ -293,6 +293,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 tab -> PlaywrightAssertions.assertThat(tab.locator("main")).containsText("3 of 3 instances are ready"));
         assertThat(streams).contains("fetch").doesNotContain("eventsource");
         tabs.forEach(Page::close);
+        ui.sees("3 of 3 instances are ready"); // each tab loads at its own pace
 
         slipway.kill();
         ui.sees("The master does not answer");
