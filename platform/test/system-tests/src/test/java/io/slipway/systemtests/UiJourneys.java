@@ -105,6 +105,7 @@ abstract class UiJourneys extends UiPart {
         ui.confirm("Merge and go on editing");
         ui.click("Deploy");
         ui.sees("2 of 2 instances are ready");
+        ui.sees("of v2"); // the page begins with the version before the edit
         ui.seesStatus("Running");
         JsonNode merged = app("/shop/cart");
         assertThat(merged.toString()).contains("of v2", "OLDEST_FIRST", "\"team\":\"shop\"", "\"mem\":40");
