@@ -428,8 +428,7 @@ abstract class UiJourneys extends UiPart {
         ui.ask("Roll back");
         ui.field("Restart 1 service").check();
         ui.picture("secret-rollback");
-        ui.confirm("Roll back");
-        ui.sees("Rolled back ini/key");
+        seesNotice("Rolled back ini/key", () -> ui.confirm("Roll back"));
         assertThat(slipway.json(secret).path("value").asText()).isEqualTo("good");
         send("DELETE", "/v2/apps/ini?force=true", "");
         send("DELETE", secret, "");

@@ -190,8 +190,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 "{'id':'shop.report','description':'Sums up the orders of a day','run':{'cmd':'echo 18','cpus':0.1,'mem':128,'disk':0}}");
         ui.ask("Save");
         ui.confirm("Merge and go on editing");
-        ui.click("Save");
-        ui.sees("Saved shop.report");
+        seesNotice("Saved shop.report", () -> ui.click("Save"));
         assertThat(slipway.json("/v1/jobs/shop.report?embed=schedules").toString())
                 .contains("\"Sums up\"", "echo 18", "0 3 * * *");
 

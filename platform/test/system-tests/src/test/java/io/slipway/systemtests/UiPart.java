@@ -18,6 +18,13 @@ abstract class UiPart {
     static final String MARKUP = "<img src=x onerror=alert(1)><b id=injected>\"'&amp;";
     static final String SCRIPTS = "商店 متجر Магазин 🛒";
 
+    private static final String RECORD_NOTICES = """
+            () => {
+              window.notices = '';
+              new MutationObserver(() => { window.notices += document.querySelector('main .notice').innerText; })
+                .observe(document.querySelector('main'), { subtree: true, childList: true, characterData: true });
+            }""";
+
     final Slipway slipway;
     final UiBrowser ui;
 
@@ -36,6 +43,16 @@ abstract class UiPart {
     void send(String method, String path, String body) {
         HttpResponse<String> response = slipway.send(method, path, body.replace('\'', '"'));
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
+    }
+
+    /** Waits for the notice of an action. It is shown for only six seconds, so the page records it. */
+    void seesNotice(String text, Runnable action) {
+        ui.page().evaluate(RECORD_NOTICES);
+        action.run();
+        Slipway.await("the notice " + text, SOON, () -> {
+            String notices = String.valueOf(ui.page().evaluate("window.notices"));
+            return notices.contains(text) ? notices : null;
+        });
     }
 
     JsonNode app(String id) {
