@@ -113,7 +113,11 @@ abstract class UiPagesAndLimits extends UiPart {
     void aKeyboardIsEnough() {
         ui.open("/ui/");
         ui.sees("Needs attention");
-        ui.page().keyboard().type("gs");
+        Slipway.await("two keys within the 1.5 s that a shortcut allows", SOON, () -> {
+            long begin = System.nanoTime();
+            ui.page().keyboard().type("gs");
+            return System.nanoTime() - begin < 1_500_000_000L ? true : null;
+        });
         ui.sees("Group with");
         ui.page().keyboard().type("jjj\n");
         ui.sees("payments");
