@@ -151,7 +151,8 @@ class NetworkFaultsSystemTest {
         double seconds = secondsUntilAWrite(fleet.other(leader));
 
         double back = secondsUntilAgentsAreAt(fleet.other(leader));
-        assertThat(fleet.leader(leader)).isPresent().get().isNotEqualTo(leader);
+        int next = Slipway.await("a leader", SOON, () -> fleet.leader(leader).orElse(null));
+        assertThat(next).isNotEqualTo(leader);
         network.heal();
         assertNothingIsLost("cut between the leader and the followers", seen(back), seconds);
     }
