@@ -105,16 +105,16 @@ class FrontDoorSystemTest {
     void noRequestIsLostWhileInstancesComeAndGo() {
         release("/prod/shop", "first", 4);
         try (Load load = new Load()) {
-            Set<String> first = load.answersOf(40);
+            Set<String> first = load.answersOf(40, 4);
             assertThat(first).as("the instances that answered").hasSize(4).allMatch(who -> who.startsWith("first "));
 
             release("/prod/shop", "second", 4);
-            assertThat(load.answersOf(40)).hasSize(4).allMatch(who -> who.startsWith("second "));
+            assertThat(load.answersOf(40, 4)).hasSize(4).allMatch(who -> who.startsWith("second "));
             release("/prod/shop", "second", 8);
             release("/dev/shop", "copy", 1);
-            assertThat(load.answersOf(80)).hasSize(8).allMatch(who -> who.startsWith("second "));
+            assertThat(load.answersOf(80, 8)).hasSize(8).allMatch(who -> who.startsWith("second "));
             release("/prod/shop", "second", 2);
-            assertThat(load.answersOf(40)).hasSize(2).allMatch(who -> who.startsWith("second "));
+            assertThat(load.answersOf(40, 2)).hasSize(2).allMatch(who -> who.startsWith("second "));
             assertThat(load.lost).as("of %s requests", load.sent).isEmpty();
         }
     }
@@ -149,13 +149,16 @@ class FrontDoorSystemTest {
             answer.whenComplete((done, none) -> open.remove(answer));
         }
 
-        /** The instances that answered the next {@code count} requests. */
-        Set<String> answersOf(int count) {
+        /**
+         * The instances that answer from now on, until at least {@code instances} have given {@code count} answers.
+         * The front door passes over an instance while that is busy with a request.
+         */
+        Set<String> answersOf(int count, int instances) {
             CompletableFuture.allOf(open.toArray(CompletableFuture[]::new)).join();
             answered.clear();
-            List<String> next = Slipway.await(count + " answers", LIMIT, () -> {
+            List<String> next = Slipway.await(count + " answers of " + instances + " instances", LIMIT, () -> {
                 List<String> got = List.copyOf(answered);
-                return got.size() >= count ? got : null;
+                return got.size() >= count && Set.copyOf(got).size() >= instances ? got : null;
             });
             return new HashSet<>(next);
         }
