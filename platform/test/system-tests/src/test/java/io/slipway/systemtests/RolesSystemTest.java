@@ -95,6 +95,14 @@ class RolesSystemTest {
         return cluster.json("/slipway/v1/logs?app=spread&grep=hello");
     }
 
+    /** An agent ends a search after 5 s, which the first one after its start can take. */
+    private JsonNode awaitALineOfEachTask() {
+        return Slipway.await("a line of each task", SOON, () -> {
+            JsonNode found = search().path("lines");
+            return found.size() == 2 ? found : null;
+        });
+    }
+
     @Test
     void tasksSurviveRestartsAndSigtermStopsEachProcess() {
         master.start();
@@ -110,10 +118,7 @@ class RolesSystemTest {
         assertThat(cluster.cli("node", "log", "127.0.0.2").out()).contains("agent ready at ");
 
         assertThat(cluster.cli("node", "log", "127.0.0.1", "-n", "1000").out()).contains("is the leader");
-        JsonNode lines = Slipway.await("a line of each task", SOON, () -> {
-            JsonNode found = search().path("lines");
-            return found.size() == 2 ? found : null;
-        });
+        JsonNode lines = awaitALineOfEachTask();
 
         first.kill();
         assertThat(search().path("unsearched").findValuesAsText("node")).containsExactly("127.0.0.2");
@@ -126,7 +131,7 @@ class RolesSystemTest {
         awaitAgents(2);
         assertThat(TaskProcesses.of(cluster.awaitRunning("spread", 2, SOON))).isEqualTo(before);
 
-        assertThat(search().path("lines")).as("with the same times").isEqualTo(lines);
+        assertThat(awaitALineOfEachTask()).as("with the same times").isEqualTo(lines);
 
         assertThat(second.terminate()).as(second.output()).isZero();
         awaitAgents(1);
