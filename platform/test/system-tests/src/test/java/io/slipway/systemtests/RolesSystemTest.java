@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -283,12 +284,12 @@ class RolesSystemTest {
         Path notifications = folder.resolve("notifications");
         Path program = Files.writeString(
                 Files.createDirectory(folder.resolve("bin")).resolve("systemd-notify"),
-                "#!/bin/sh\nprintf '%s|' \"$@\" >>" + notifications + "\n");
+                "#!/bin/sh\n[ \"$1\" != --version ] || exit 0\nprintf '%s|' \"$@\" >>" + notifications + "\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         first.with("NOTIFY_SOCKET", "/run/systemd/notify")
                 .with("PATH", program.getParent() + ":" + System.getenv("PATH"))
                 .start();
-        Slipway.await("READY=1", SOON, () -> Files.exists(notifications) ? true : null);
+        Await.until("READY=1", () -> Files.exists(notifications) && Files.size(notifications) > 0);
 
         assertThat(first.terminate()).isZero();
 
