@@ -24,7 +24,11 @@ class ContainersSystemTest extends ContainerApps {
         post(WEBSERVER);
         List<JsonNode> tasks = slipway.awaitRunning("webserver", 5, SOON);
         assertThat(tasks).allSatisfy(task -> assertThat(page(task)).isEqualTo("in the image\n"));
-        JsonNode usage = slipway.json("/agent/" + tasks.get(0).path("slaveId").asText() + "/containers");
+        String containers = "/agent/" + tasks.get(0).path("slaveId").asText() + "/containers";
+        JsonNode usage = Slipway.await("the engine to measure in time", SOON, () -> {
+            JsonNode now = slipway.json(containers);
+            return now.at("/0/statistics/mem_rss_bytes").asLong() > 0 ? now : null;
+        });
         assertThat(usage).hasSize(5);
         assertThat(usage.at("/0/statistics/mem_rss_bytes").asLong()).isBetween(1L, 128L << 20);
     }
