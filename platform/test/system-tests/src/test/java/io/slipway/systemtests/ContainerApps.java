@@ -89,7 +89,7 @@ abstract class ContainerApps {
 
     static String awaitOutput(String id, String text) {
         return Slipway.await("'" + text + "' in the output of " + id, SOON, () -> {
-            String output = slipway.cli("app", "log", id, "--lines", "1000").out();
+            String output = slipway.cli("app", "log", id, "--lines", "10000").out();
             return output.contains(text) ? output : null;
         });
     }
