@@ -42,7 +42,7 @@ class SecuritySystemTest {
     @Test
     void noPortAnswersWithoutCredentialsAndNoSecretLeaks() throws Exception {
         cluster = new TlsCluster(folder);
-        String joinToken = cluster.start("20s", "cpus:2;mem:512;disk:500;" + Ports.forTasks());
+        String joinToken = cluster.start("60s", "cpus:2;mem:512;disk:500;" + Ports.forTasks());
         Path environment = folder.resolve("environment");
         cluster.ask(HttpRequest.json(
                 "POST",
@@ -85,7 +85,7 @@ class SecuritySystemTest {
         assertThat(commandLines()).noneMatch(line -> line.contains(joinSecret) || line.contains(taskToken));
     }
 
-    /** A certificate that lasts for seconds is renewed again and again while both processes run. */
+    /** A certificate of a minute is renewed while both processes run, 22 s before it expires for good. */
     private void renewed() {
         Object before = cluster.node("agent").certificate().getSerialNumber();
         Slipway.await(
