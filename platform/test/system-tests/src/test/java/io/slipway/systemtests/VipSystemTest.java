@@ -206,7 +206,12 @@ class VipSystemTest {
 
     private void anUnhealthyTaskKeepsOnlyItsOpenConnections(Process client) {
         Set<String> all = backends();
-        String sick = ask(client, "udp");
+        String sick = Slipway.await(
+                "an answer to a datagram",
+                SOON,
+                () -> Optional.of(ask(client, "udp"))
+                        .filter(answer -> !answer.contains("SocketTimeoutException"))
+                        .orElse(null));
         assertThat(all).contains(sick);
         Slipway.await("a connection to " + sick, SOON, () -> ask(client, "hold").equals(sick) ? true : null);
         assertThat(door.cli("vip", "list", "--json").json().path("vips"))
