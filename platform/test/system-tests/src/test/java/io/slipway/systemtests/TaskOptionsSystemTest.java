@@ -84,8 +84,11 @@ class TaskOptionsSystemTest {
                             .at("/app/readinessCheckResults/0/lastResponse/body")
                             .textValue());
             assertThat(body).isEqualTo("warming up");
-            assertThat(slipway.cli("app", "status", "web").out())
-                    .contains("readiness check", "answered 503, expected 200");
+            String shown = Slipway.await("the status of a probe that was answered in time", SOON, () -> {
+                String out = slipway.cli("app", "status", "web").out();
+                return out.contains("answered 503") ? out : null;
+            });
+            assertThat(shown).contains("readiness check", "answered 503, expected 200");
 
             status.set(200);
             Slipway.await(
