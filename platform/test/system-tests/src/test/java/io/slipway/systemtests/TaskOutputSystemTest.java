@@ -234,15 +234,18 @@ class TaskOutputSystemTest {
                         .path("offset")
                         .asLong())
                 .isPositive();
-        slipway.send(
-                "POST",
-                "/mesos/api/v1",
-                "{'type':'SET_LOGGING_LEVEL','set_logging_level':{'level':1,'duration':{'nanoseconds':3000000000}}}"
-                        .replace('\'', '"'));
+        logVerbosely(Duration.ofMinutes(5));
         Supplier<String> level = () -> slipway.send("POST", "/mesos/api/v1", "{\"type\":\"GET_LOGGING_LEVEL\"}")
                 .body();
         assertThat(level.get()).contains("\"level\":1");
+        logVerbosely(Duration.ofSeconds(3));
         Slipway.await("the usual level", SOON, () -> level.get().contains("\"level\":0") ? true : null);
+    }
+
+    private static void logVerbosely(Duration time) {
+        String call = "{'type':'SET_LOGGING_LEVEL','set_logging_level':{'level':1,'duration':{'nanoseconds':"
+                + time.toNanos() + "}}}";
+        slipway.send("POST", "/mesos/api/v1", call.replace('\'', '"'));
     }
 
     @Test
