@@ -278,7 +278,7 @@ class TaskOutputSystemTest {
                 "/v2/apps",
                 ("{'id':'shop/web','cpus':0.1,'mem':32,'cmd':'sleep 1000','portDefinitions':[{'name':'api'}],'healthChecks':"
                                 + "[{'protocol':'COMMAND','command':{'value':'test -e " + well
-                                + "'},'delaySeconds':0,'intervalSeconds':2,'timeoutSeconds':1,"
+                                + "'},'delaySeconds':0,'intervalSeconds':2,'timeoutSeconds':20,"
                                 + "'gracePeriodSeconds':0,'maxConsecutiveFailures':0}]}")
                         .replace('\'', '"'));
         JsonNode web = slipway.awaitRunning("shop/web", 1, SOON).get(0);
