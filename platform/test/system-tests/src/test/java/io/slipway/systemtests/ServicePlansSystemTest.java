@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -170,6 +172,12 @@ class ServicePlansSystemTest {
             admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1)))
                     .all()
                     .get();
+            // A leader that begins to serve between two batches refuses the first one forever.
+            var last = Map.of(new TopicPartition("orders", 0), OffsetSpec.latest());
+            Await.despiteErrors(
+                    "the leader to serve",
+                    SOON,
+                    () -> !admin.listOffsets(last).all().get().isEmpty());
             for (int i = 0; i < 100; i++) {
                 var unused = producer.send(new ProducerRecord<>("orders", 0, i, i));
             }
