@@ -2,6 +2,7 @@ package io.slipway.universe.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
@@ -161,7 +162,9 @@ class KafkaSystemTest {
                 }
                 assertThat(value).as(updated.log()).isEqualTo("2");
             }
-            assertThat(updated.log()).contains("min.insync.replicas of the cluster is 2");
+            Await.until(
+                    "the node to log the new value",
+                    () -> updated.log().contains("min.insync.replicas of the cluster is 2"));
         }
     }
 
