@@ -96,6 +96,7 @@ class KafkaSecuritySystemTest {
             assertThat(cluster.run(node, "user-set", Map.of("user", "bob", "secret", "kafka/none")))
                     .contains("there is no secret 'kafka/none'");
             assertThat(cluster.run(node, "user-delete", Map.of("user", "bob"))).contains("there is no user 'bob'");
+            node.kill(); // a running broker renames files, which fails a walk
             assertThat(files(folder))
                     .noneMatch(text -> text.contains(PackagedNode.SECRET) || text.contains("storedKey"));
         }
