@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -69,13 +70,13 @@ class EndToEndTest {
             ProgramProcess query = pipeline.start("QueryProgram");
             pipeline.send(file.toString());
             ProgramProcess killed = pipeline.start("SinkProgram").awaitHealthy();
-            killed.await(
-                    "it is in the middle",
-                    Pipeline.LONG,
-                    () -> killed.status().path("pointsStored").asInt() > 3000);
-            long stored = killed.status().path("pointsStored").asLong();
+            var stored = new AtomicLong();
+            killed.await("it is in the middle", Pipeline.LONG, () -> {
+                stored.set(killed.status().path("pointsStored").asLong());
+                return stored.get() > 3000;
+            });
             killed.process().kill();
-            assertThat(stored).as("killed during the load").isLessThan(60_000);
+            assertThat(stored.get()).as("killed during the load").isLessThan(60_000);
 
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             Pipeline.awaitCaughtUp(sink);
