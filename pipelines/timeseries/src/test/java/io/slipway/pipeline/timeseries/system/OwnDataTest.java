@@ -138,8 +138,9 @@ class OwnDataTest {
 
     /** Old points are replaced by a point for each day and site, or removed; other metrics stay. */
     private static void expires(Pipeline pipeline, ProgramProcess query) throws Exception {
-        pipeline.with("RETENTION", "power=30d/1d,weather=30d").start("SchemaProgram");
-        // Metrics expire in the order of their names.
+        ProgramProcess schema =
+                pipeline.with("RETENTION", "power=30d/1d,weather=30d").start("SchemaProgram");
+        schema.process().awaitOutput("points beyond their retention were removed", Pipeline.LONG);
         query.await(
                 "old points are gone",
                 Pipeline.LONG,
