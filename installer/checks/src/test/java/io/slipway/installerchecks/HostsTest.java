@@ -74,8 +74,9 @@ class HostsTest {
 
     private static void clockGoesWrong(TestHost host) {
         host.setClockOff(600);
+        long before = Instant.now().getEpochSecond();
         long there = Long.parseLong(host.ssh("date +%s").out().trim());
-        assertThat(there - Instant.now().getEpochSecond()).isBetween(590L, 610L);
+        assertThat(there).isBetween(before + 590, Instant.now().getEpochSecond() + 610);
     }
 
     /**
