@@ -47,6 +47,11 @@ public final class Measurements {
                     figures.path("mem_rss_bytes").asDouble());
         }
 
+        /** An engine that fails or is slow gives zeros: they are not idle, and no base for the next rate. */
+        boolean isReal() {
+            return cpuSeconds > 0 || memoryBytes > 0;
+        }
+
         Usage plus(Usage other) {
             return new Usage(atSeconds, cpuSeconds + other.cpuSeconds, memoryBytes + other.memoryBytes);
         }
@@ -158,8 +163,9 @@ public final class Measurements {
     private static Map<String, Usage> byTask(HttpResponse.Full response) {
         Map<String, Usage> tasks = new HashMap<>();
         for (JsonNode task : Json.parse(response.body())) {
-            if (task.has("statistics")) {
-                tasks.put(task.path("source").asText(), Usage.read(task.path("statistics")));
+            Usage usage = Usage.read(task.path("statistics"));
+            if (usage.isReal()) {
+                tasks.put(task.path("source").asText(), usage);
             }
         }
         return tasks;

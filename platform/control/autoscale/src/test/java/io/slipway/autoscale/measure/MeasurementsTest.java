@@ -43,6 +43,7 @@ class MeasurementsTest {
     private final Rates rates = new Rates();
     private final List<String> asked = new ArrayList<>();
     private HttpResponse kafka = HttpResponse.text(404, "Element not found");
+    private boolean engineFails;
     private CompletableFuture<OptionalDouble> value = new CompletableFuture<>();
     private final Measurements measurements = new Measurements(
             time.newLoop("autoscale"),
@@ -59,9 +60,12 @@ class MeasurementsTest {
     private CompletableFuture<HttpResponse> statistics(String agent) {
         asked.add(agent);
         double seconds = Duration.between(begin, time.now()).toSeconds();
+        String used = engineFails
+                ? "'cpus_user_time_secs':0,'cpus_system_time_secs':0,'mem_rss_bytes':0"
+                : "'cpus_user_time_secs':" + seconds * 0.3 + ",'cpus_system_time_secs':" + seconds * 0.1
+                        + ",'mem_rss_bytes':52428800";
         String tasks = Stream.of("old", "young")
-                .map(task -> "{'source':'" + task + "','statistics':{'timestamp':" + seconds + ",'cpus_user_time_secs':"
-                        + seconds * 0.3 + ",'cpus_system_time_secs':" + seconds * 0.1 + ",'mem_rss_bytes':52428800}}")
+                .map(task -> "{'source':'" + task + "','statistics':{'timestamp':" + seconds + "," + used + "}}")
                 .collect(Collectors.joining(",", "[", "]"));
         return agent.equals("silent")
                 ? new CompletableFuture<>()
@@ -145,6 +149,17 @@ class MeasurementsTest {
         assertThat(read("'cpu':10")).containsExactly("80 %" + others);
         assertThat(read("'mem':10,'warmUpSeconds':600"))
                 .containsExactly("no data: no instance has been ready for 600 s");
+    }
+
+    @Test
+    void theZerosOfAFailedEngineAreNeitherIdleNorTheStartOfAPeak() {
+        time.advance(Duration.ofHours(1));
+        engineFails = true;
+        assertThat(read("'cpu':10,'mem':10")).hasSize(2).allMatch(reading -> reading.startsWith("no data"));
+
+        engineFails = false;
+        assertThat(read("'cpu':10").get(0)).startsWith("no data");
+        assertThat(read("'cpu':10").get(0)).startsWith("80 %");
     }
 
     @Test
