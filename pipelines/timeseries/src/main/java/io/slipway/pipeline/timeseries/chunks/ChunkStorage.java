@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.chunks;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Points;
@@ -11,6 +12,7 @@ import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +41,9 @@ public final class ChunkStorage implements Storage {
 
     /** How many pages all segments of a scan read ahead together. */
     private static final int PAGES_AHEAD = 256;
+
+    /** Points of one series with this weight fit into one block, whatever their details are. */
+    private static final int ONE_BLOCK_WEIGHT = 192 * 1024;
 
     private static final int MAX_ATTEMPTS = 5;
 
@@ -85,6 +91,38 @@ public final class ChunkStorage implements Storage {
         return log.append(track, entries, weight);
     }
 
+    /**
+     * Writes new values for the keys of a chunk, without replacing a change that their reader has not seen.
+     *
+     * @param values reads the points for a part of the keys, null if there are none. It may be called again
+     */
+    void rewrite(Track track, Chunk keys, Cursor.Change values) {
+        Points all = keys.points();
+        for (int from = 0, to = 0; from < all.size(); from = to) {
+            long weight = BlockWriter.weight(keys.series(), 0);
+            for (; to < all.size() && weight < ONE_BLOCK_WEIGHT; to++) {
+                weight += BlockWriter.weight(all.detail(to));
+            }
+            Chunk part = new Chunk.Unpacked(keys.series(), all.slice(from, to));
+            log.appendAfterReading(
+                    track,
+                    Bucket.of(keys.firstMs()),
+                    () -> Optional.ofNullable(values.apply(part)).map(ChunkStorage::entryOf),
+                    weight);
+        }
+    }
+
+    private static byte[] entryOf(Chunk chunk) {
+        List<byte[]> blocks = new ArrayList<>();
+        var writer = new BlockWriter(false, parts -> blocks.add(LogEntries.ofBlock(parts)));
+        writer.add(chunk.series(), chunk.points());
+        writer.finish();
+        if (blocks.size() != 1) {
+            throw new IllegalStateException(chunk.count() + " points need " + blocks.size() + " blocks, expected 1");
+        }
+        return blocks.get(0);
+    }
+
     private Map<Bucket, Map<String, Points.Builder>> grouped(List<StoredPoint> points) {
         long nowUs = log.nextVersion();
         Map<Bucket, Map<String, Points.Builder>> grouped = new LinkedHashMap<>();
@@ -117,13 +155,29 @@ public final class ChunkStorage implements Storage {
      *
      * @param points is called when all earlier changes are sealed; later ones are applied on top of its result
      */
-    void replace(Track track, Bucket bucket, Supplier<Cursor> points) {
+    Segment replace(Track track, Bucket bucket, Supplier<Cursor> points) {
         Manifest manifest = tables.manifest(track, bucket);
-        long version = manifest.layers().stream()
-                .mapToLong(layer -> layer.versions().to() + 1)
-                .reduce(log.nextVersion(), Math::max);
+        long version = Math.max(log.nextVersion(), manifest.lastVersion() + 1);
         tables.seal(version);
-        compactor.write(manifest, new Versions(0, version), points);
+        Segment segment = compactor.prepare(manifest, new Versions(0, version), points);
+        tables.save(track, bucket, segment);
+        return segment;
+    }
+
+    /**
+     * Removes all points of a bucket without reading them. The log does not have this change, so a compaction from an
+     * earlier manifest would undo it. That lists its segment and then looks for a new first one; this saves a first one
+     * and then looks for that of a compaction. So one of them starts again.
+     */
+    void clear(Track track, Bucket bucket) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Segment empty = replace(track, bucket, () -> Cursor.of(List.of()));
+            if (!tables.manifest(track, bucket).hasOtherAtEndOf(empty)) {
+                return;
+            }
+        }
+        throw StoreException.retry("compactions overtook the deletion of metric " + track.metric()
+                + " in the 28 days from " + Instant.ofEpochMilli(bucket.startMs()) + "; repeat it");
     }
 
     /** Compacts the log of a track now. */

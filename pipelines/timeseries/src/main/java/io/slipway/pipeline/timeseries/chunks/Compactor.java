@@ -77,10 +77,11 @@ final class Compactor {
         }
         int threads = due.size() > MANY_BUCKETS ? THREADS : 1;
         forEach(due, threads, first -> {
-            Manifest manifest = first;
-            while (compactFirstGap(manifest, sealed, maxWeight / threads, maxRewritten)) {
+            // Read again, because an entry with an earlier version may have come before the seal.
+            Manifest manifest;
+            do {
                 manifest = tables.manifest(track, first.bucket());
-            }
+            } while (compactFirstGap(manifest, sealed, maxWeight / threads, maxRewritten));
         });
     }
 
@@ -119,8 +120,9 @@ final class Compactor {
         List<Segment> merged =
                 changes.hasDeletions() ? before : worthMerging(before, changes.weight(), GROWTH, maxRewritten);
         long from = merged.isEmpty() ? gap.from() : merged.get(0).versions().from();
-        write(manifest, new Versions(from, changes.versions().to()), () -> changes.over(read(manifest, merged)));
-        return changes.versions().to() < gap.to() || before.size() + 1 < layers.size();
+        var versions = new Versions(from, changes.versions().to());
+        boolean written = write(manifest, versions, () -> changes.over(read(manifest, merged)));
+        return !written || versions.to() < gap.to() || before.size() + 1 < layers.size();
     }
 
     /** The segments that {@link #merge} would make one. */
@@ -172,11 +174,20 @@ final class Compactor {
         return all;
     }
 
+    /** Returns false and discards the segment if the bucket may have been {@link ChunkStorage#clear cleared} since. */
+    private boolean write(Manifest manifest, Versions versions, Supplier<Cursor> points) {
+        Segment ready = prepare(manifest, versions, points);
+        Manifest now = tables.manifest(manifest.track(), manifest.bucket());
+        boolean current = manifest.firstSegments().containsAll(now.firstSegments());
+        tables.save(manifest.track(), manifest.bucket(), current ? ready : ready.in(Segment.State.DISCARDED));
+        return current;
+    }
+
     /**
-     * Writes a segment. It is in the manifest before its points are read, so that deletions know of a copy and a crash
-     * leaves no block unknown.
+     * Writes the blocks of a segment, which is read once the result is saved. It is in the manifest before its points
+     * are read, so that deletions know of it and a crash leaves no block unknown.
      */
-    void write(Manifest manifest, Versions versions, Supplier<Cursor> points) {
+    Segment prepare(Manifest manifest, Versions versions, Supplier<Cursor> points) {
         var id = new UUID(clock.millis() * 1000, ids.getAsLong());
         tables.save(
                 manifest.track(),
@@ -193,9 +204,6 @@ final class Compactor {
         }
         long weight = writer.finish();
         var content = new Segment.Content(blocks[0], weight, times.getMin(), times.getMax());
-        tables.save(
-                manifest.track(),
-                manifest.bucket(),
-                new Segment(id, versions, Segment.State.READY, clock.millis(), content));
+        return new Segment(id, versions, Segment.State.READY, clock.millis(), content);
     }
 }

@@ -5,6 +5,7 @@ import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -108,7 +109,7 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
         Chunk missing = candidates;
         for (int look = 0; look < MAX_LOOKS; look++) {
             Chunk before = chunks.scan(track, selectionOf(missing)).filter(missing, false);
-            missing = before == null ? null : rowsNow(track, before);
+            missing = before == null ? null : withKeys(rows, track, before);
             if (before == null || missing == null) {
                 return 0;
             }
@@ -116,13 +117,25 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
                 break;
             }
         }
-        StoreException.await(chunks.write(track, stored(track, missing)));
+        chunks.rewrite(track, missing, keys -> currentValues(track, keys));
         return missing.count();
     }
 
-    /** The rows with the keys of these points. */
-    private @Nullable Chunk rowsNow(Track track, Chunk keys) {
-        Points found = rows.scan(track, selectionOf(keys)).take(keys.series(), keys.firstMs(), keys.lastMs(), null);
+    /** Also those of the chunks, which may have them only from an attempt that a compaction has missed. */
+    private @Nullable Chunk currentValues(Track track, Chunk keys) {
+        var both = new Points.Builder(0);
+        for (Storage storage : List.of(rows, chunks)) {
+            Chunk found = withKeys(storage, track, keys);
+            if (found != null) {
+                both.addAll(found.points());
+            }
+        }
+        return Chunk.of(keys.series(), both.build());
+    }
+
+    /** The points of a storage with the keys of these. */
+    private static @Nullable Chunk withKeys(Storage storage, Track track, Chunk keys) {
+        Points found = storage.scan(track, selectionOf(keys)).take(keys.series(), keys.firstMs(), keys.lastMs(), null);
         Chunk all = Chunk.of(keys.series(), found);
         return all == null ? null : Cursor.of(List.of(keys)).filter(all, true);
     }

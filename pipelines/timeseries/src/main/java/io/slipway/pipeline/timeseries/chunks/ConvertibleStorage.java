@@ -90,7 +90,7 @@ public final class ConvertibleStorage implements Storage {
         if (!selection.equals(Selection.ALL.in(bucket)) || rows.exists()) {
             Storage.super.deleteInBucket(track, selection);
         } else {
-            chunks.replace(track, bucket, () -> Cursor.of(List.of()));
+            chunks.clear(track, bucket);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,6 +72,32 @@ final class LogWriter {
         return Writes.all(writes).thenCompose(stored -> account(track, weight + maxWeight / MAX_WRITES));
     }
 
+    /**
+     * Appends an entry that is made from what the bucket holds, below every change that it has not seen. It seals its
+     * own version first, so that other writers move past it. A higher seal means that a compaction may have missed it.
+     *
+     * @param entry is called for each attempt, and returns one or none
+     */
+    void appendAfterReading(Track track, Bucket bucket, Supplier<Optional<byte[]>> entry, long weight) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            long version = nextVersion();
+            tables.seal(version);
+            entry.get().ifPresent(bytes -> StoreException.await(tables.append(track, bucket, version, bytes)));
+            long sealed = StoreException.await(tables.state()).sealed();
+            if (sealed == version) {
+                StoreException.await(account(track, weight + maxWeight / MAX_WRITES));
+                return;
+            }
+            lastVersion.accumulateAndGet(sealed, Math::max);
+        }
+        throw overtaken(track);
+    }
+
+    private static StoreException overtaken(Track track) {
+        return StoreException.retry("compactions overtook a write of metric " + track.metric() + " " + MAX_ATTEMPTS
+                + " times; check the clocks of the agents");
+    }
+
     private CompletableFuture<Void> append(Track track, Bucket bucket, byte[] entry, int attempt) {
         long version = nextVersion();
         return tables.append(track, bucket, version, entry)
@@ -86,9 +113,7 @@ final class LogWriter {
                     lastVersion.accumulateAndGet(state.sealed(), Math::max);
                     return attempt < MAX_ATTEMPTS
                             ? append(track, bucket, entry, attempt + 1)
-                            : CompletableFuture.failedFuture(
-                                    StoreException.retry("compactions overtook a write of metric " + track.metric()
-                                            + " " + attempt + " times; check the clocks of the agents"));
+                            : CompletableFuture.failedFuture(overtaken(track));
                 });
     }
 

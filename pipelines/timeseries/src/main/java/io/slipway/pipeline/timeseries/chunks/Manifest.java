@@ -4,6 +4,9 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,10 +61,32 @@ public record Manifest(Track track, Bucket bucket, @Nullable Versions written, L
         return segments.stream().anyMatch(one -> one.isFinal() && one.versions().overlaps(versions));
     }
 
+    /** The highest version of its log and of all its segments. */
+    long lastVersion() {
+        return segments.stream()
+                .mapToLong(one -> one.versions().to())
+                .reduce(written == null ? 0 : written.to(), Math::max);
+    }
+
+    /** Whether another segment has the last version of this one, or will have it when it is written. */
+    boolean hasOtherAtEndOf(Segment segment) {
+        var end = new Versions(segment.versions().to(), segment.versions().to());
+        return segments.stream()
+                .filter(one -> !one.id().equals(segment.id()) && one.state() != Segment.State.DISCARDED)
+                .anyMatch(one -> one.versions().overlaps(end));
+    }
+
+    /** The readable segments that begin before all versions. */
+    Set<UUID> firstSegments() {
+        return segments.stream()
+                .filter(one -> one.isReadable() && one.versions().from() == 0)
+                .map(Segment::id)
+                .collect(Collectors.toSet());
+    }
+
     /** Whether a conversion has copied its rows, which are before all versions. */
     boolean hasRows() {
-        return segments.stream()
-                .anyMatch(one -> one.isReadable() && one.versions().from() == 0);
+        return !firstSegments().isEmpty();
     }
 
     /** Whether a conversion has begun to copy its rows, and has not finished. */

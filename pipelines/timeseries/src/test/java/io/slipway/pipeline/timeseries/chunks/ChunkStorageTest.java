@@ -139,6 +139,21 @@ class ChunkStorageTest {
     }
 
     @Test
+    void rewritesMorePointsThanOneBlockTakes() {
+        var random = new Random(1);
+        var points = new Points.Builder(0);
+        for (int i = 0; i < 300; i++) {
+            var text = new StringBuilder("text=");
+            random.ints(8000, 0x4e00, 0x9fff).forEach(text::appendCodePoint);
+            points.add(i, Value.of(i), text.toString(), 1);
+        }
+
+        chunks.rewrite(PlainMap.TRACK, new Chunk.Unpacked("s=1", points.build()), keys -> keys);
+
+        assertThat(values()).hasSize(300).startsWith("0").endsWith("299");
+    }
+
+    @Test
     void compactsACenturyOfMonthlyPoints() {
         store.write(IntStream.range(-600, 600)
                 .mapToObj(month -> point(month * 2_629_800_000L, month).get(0))

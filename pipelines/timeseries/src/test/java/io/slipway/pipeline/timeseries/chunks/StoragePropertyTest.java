@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
 import io.slipway.pipeline.timeseries.testing.RandomChanges;
 import io.slipway.testing.RandomSeeds;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +34,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StoragePropertyTest {
     private static final class Crash extends RuntimeException {}
 
+    /** Gets points at any time, also while its bucket is deleted. So no single answer is the right one for it. */
+    private static final Tags BUSY = Tags.parse("s=busy");
+
+    private static final Selection COMPARED =
+            new Selection(Selection.ALL.startMs(), Selection.ALL.endMs(), tags -> !tags.equals(BUSY));
+
     private final PlainMap model = new PlainMap();
     private final PlainMap rows = new PlainMap();
     private final MemoryTables tables = new MemoryTables(StorageFormat.ROWS);
@@ -40,7 +50,9 @@ class StoragePropertyTest {
     private final List<String> free = new ArrayList<>(RandomChanges.SERIES);
 
     private long nowMs = 1;
+    private boolean mayConvert;
     private int depth;
+    private int unfinishedChanges;
     private boolean calm;
     private int compared;
 
@@ -53,7 +65,8 @@ class StoragePropertyTest {
     void answersLikeAPlainMap(long seed) {
         random.setSeed(seed);
         for (int step = 0; step < 150; step++) {
-            act(step > 20);
+            mayConvert = step > 20;
+            act();
         }
 
         calm = true;
@@ -65,7 +78,7 @@ class StoragePropertyTest {
         }
 
         assertThat(compared).isPositive();
-        assertThat(PlainMap.read(chunks(), Selection.ALL)).isEqualTo(model.expected(Selection.ALL));
+        assertThat(PlainMap.read(chunks(), COMPARED)).isEqualTo(model.expected(COMPARED));
         assertThat(upkeep.unsettled()).isZero();
         assertThat(tables.blockCount())
                 .as("no block is left behind")
@@ -75,7 +88,7 @@ class StoragePropertyTest {
                         .sum());
     }
 
-    private void act(boolean mayConvert) {
+    private void act() {
         Collections.shuffle(free, random);
         int choice = random.nextInt(20);
         List<String> series = List.copyOf(free.subList(0, choice > 12 ? 0 : random.nextInt(free.size() + 1)));
@@ -83,15 +96,12 @@ class StoragePropertyTest {
         if (choice == 19 && mayConvert) {
             succeeds(this::convert);
         } else if (series.isEmpty()) {
+            succeeds(this::writeBusySeries);
             succeeds(
                     chunks().upkeep(Duration.ofMillis(random.nextInt(50)), Duration.ofMillis(30L * random.nextInt(3)))
                             ::run);
         } else if (choice < 9) {
-            Consumer<Storage> change = changes.next(series);
-            for (int attempt = 0; !succeeds(() -> change.accept(storage())); attempt++) {
-                assertThat(attempt).isLessThan(100);
-            }
-            change.accept(model);
+            change(changes.next(series));
         } else {
             Selection selection = changes.selection(series);
             compared += succeeds(() ->
@@ -102,14 +112,34 @@ class StoragePropertyTest {
         free.addAll(series);
     }
 
+    /** Only to chunks: rows could put the write and a simultaneous deletion in the other order. */
+    private void writeBusySeries() {
+        if (tables.state().join().format() == StorageFormat.CHUNKS) {
+            var point = StoredPoint.read(PlainMap.TRACK.metric(), BUSY, "", random.nextInt(-2, 2), Value.of(1));
+            StoreException.await(chunks().write(PlainMap.TRACK, List.of(point)));
+        }
+    }
+
+    private void change(Consumer<Storage> change) {
+        unfinishedChanges++;
+        for (int attempt = 0; !succeeds(() -> change.accept(storage())); attempt++) {
+            assertThat(attempt).isLessThan(100);
+        }
+        unfinishedChanges--;
+        change.accept(model);
+    }
+
     private void convert() {
         var conversion = new Conversion(
                 new MemoryStore(storage()),
                 disturbed(RowStorage.class, rows),
-                chunks(),
+                chunks(ChunkStorage.LOG_WEIGHT),
                 disturbed(ChunkTables.class, tables));
         conversion.copy((done, total) -> {});
-        assertThat(conversion.verify((done, total) -> {})).isZero();
+        long missing = conversion.verify((done, total) -> {});
+        if (unfinishedChanges == 0) {
+            assertThat(missing).isZero();
+        }
         conversion.dropRows();
     }
 
@@ -133,19 +163,29 @@ class StoragePropertyTest {
     }
 
     private ChunkStorage chunks() {
+        return chunks(random.nextBoolean() ? 500 : 100_000);
+    }
+
+    /** It never compacts by itself, so it would wait for ever after it has written twice this weight. */
+    private ChunkStorage chunks(long logWeight) {
         return new ChunkStorage(
                 disturbed(ChunkTables.class, tables),
                 () -> Instant.ofEpochMilli(nowMs++),
                 random::nextLong,
                 compaction -> {},
-                random.nextBoolean() ? 500 : 100_000);
+                logWeight);
     }
 
     private <T> T disturbed(Class<T> type, T real) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     disturb();
-                    Object result = method.invoke(real, arguments);
+                    Object result;
+                    try {
+                        result = method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
                     disturb();
                     return result;
                 }));
@@ -158,7 +198,7 @@ class StoragePropertyTest {
         if (!calm && depth < 2 && random.nextInt(depth == 0 ? 25 : 200) == 0) {
             depth++;
             for (int left = random.nextInt(1, 8); left > 0; left--) {
-                act(false);
+                act();
             }
             depth--;
         }

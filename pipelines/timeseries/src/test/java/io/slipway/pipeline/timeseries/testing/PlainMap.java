@@ -81,6 +81,9 @@ public final class PlainMap implements RowStorage {
 
     @Override
     public Cursor scan(Track track, Selection selection) {
+        if (!exists) {
+            throw StoreException.retry("dropped");
+        }
         return Cursor.of(selected(track, selection)
                 .map(point -> {
                     var one = new Points.Builder(1);
