@@ -9,7 +9,8 @@ import java.util.Map;
 
 /** Compacts and cleans all tracks of a keyspace. Only {@link #unsettled} is thread-safe. */
 public final class Upkeep {
-    private static final long NEVER = Long.MAX_VALUE;
+    /** The time between visits of a track without work. The deletion of a whole bucket leaves no sign in the log. */
+    private static final Duration REST = Duration.ofHours(1);
 
     /** @param version that of the track's last change when it was visited */
     private record Visit(long version, long dueMs) {}
@@ -28,7 +29,7 @@ public final class Upkeep {
     }
 
     /**
-     * Visits the tracks that are due: those that it has not seen yet, and after a time those with changes or work left.
+     * Visits the tracks that are due: new ones, after a time those with changes or work left, and seldom all others.
      *
      * @throws StoreException if one failed; the others were visited
      */
@@ -41,9 +42,9 @@ public final class Upkeep {
             long version = each.getValue();
             Visit last = visits.get(each.getKey());
             if (last == null || last.dueMs <= nowMs) {
-                visits.put(each.getKey(), new Visit(version, visit(each.getKey()) ? NEVER : nextMs));
-            } else if (last.version != version && last.dueMs == NEVER) {
-                visits.put(each.getKey(), new Visit(version, nextMs));
+                visits.put(each.getKey(), new Visit(version, visit(each.getKey()) ? nowMs + REST.toMillis() : nextMs));
+            } else if (last.version != version) {
+                visits.put(each.getKey(), new Visit(version, Math.min(last.dueMs, nextMs)));
             }
         });
     }

@@ -86,6 +86,28 @@ class ChunkStorageTest {
     }
 
     @Test
+    void freesADeletedBucketOfAMetricThatGetsNoMorePoints() {
+        Instant[] now = {Instant.now()};
+        var storage = new ChunkStorage(tables, () -> now[0], new Random(1)::nextLong, Runnable::run, 1 << 20);
+        Upkeep upkeep = storage.upkeep(Duration.ofMinutes(10), Duration.ofHours(1));
+        Runnable ninetyMinutes = () -> {
+            for (int minute = 0; minute < 90; minute++) {
+                now[0] = now[0].plusSeconds(60);
+                upkeep.run();
+            }
+        };
+        storage.write(PlainMap.TRACK, point(1, 1));
+        ninetyMinutes.run();
+        assertThat(upkeep.unsettled()).isZero();
+
+        storage.clear(PlainMap.TRACK, BUCKET);
+        ninetyMinutes.run();
+
+        assertThat(tables.blockCount()).isZero();
+        assertThat(upkeep.unsettled()).isZero();
+    }
+
+    @Test
     void readsAgainIfTheLogIsTrimmedMeanwhile() {
         Deque<Runnable> beforeReading = new ArrayDeque<>();
         var slow = new MemoryStore(MemoryStore.chunksOn(new MemoryTables(StorageFormat.CHUNKS) {
