@@ -14,6 +14,8 @@ import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -79,6 +81,10 @@ class PointStoreTest {
             repeatsADeletionThatOnlyReachedTheRows(store);
             assertThat(other.conversion().copy((done, total) -> change.run())).isPositive();
             assertThat(other.conversion().verify((done, total) -> change.run())).isZero();
+            List<StoredPoint> missing = List.of(StoredPoint.read("m", Tags.parse("s=old"), "", 1, Value.of(7)));
+            StoreException.await(store.conversion().rows().write(PlainMap.TRACK, missing));
+            model.write(PlainMap.TRACK, missing);
+            assertThat(other.conversion().verify((done, total) -> {})).isOne();
             other.conversion().dropRows();
             Upkeep upkeep = other.upkeep(Duration.ZERO, Duration.ZERO);
             for (int i = 0; i < 10; i++) {
