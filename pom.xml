@@ -91,12 +91,11 @@
 
     <properties>
         <!-- The version of Slipway. It is written nowhere else: see docs/develop/release.md. -->
-        <revision>0.3.0</revision>
+        <revision>0.4.0</revision>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- One fixed time stamp for every archive: the same sources give the same bytes. -->
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>17</maven.compiler.release>
-        <slipway.warnings>-Werror</slipway.warnings>
         <!-- Tests of whole programs run through `./slipway test`. -->
         <excludedGroups>system</excludedGroups>
         <version.errorprone>2.42.0</version.errorprone>
@@ -744,6 +743,7 @@
                 <executions>
                     <execution>
                         <id>frame</id>
+                        <phase>verify</phase>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
@@ -789,42 +789,9 @@
                 <version>3.14.1</version>
                 <configuration>
                     <parameters>true</parameters>
-                    <showWarnings>true</showWarnings>
-                    <compilerArgs>
-                        <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                        <arg>${slipway.warnings}</arg>
-                        <arg>-XDcompilePolicy=simple</arg>
-                        <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:CanIgnoreReturnValueSuggester:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF</arg>
-                    </compilerArgs>
-                    <annotationProcessorPaths>
-                        <path>
-                            <groupId>com.google.errorprone</groupId>
-                            <artifactId>error_prone_core</artifactId>
-                            <version>${version.errorprone}</version>
-                        </path>
-                        <path>
-                            <groupId>com.uber.nullaway</groupId>
-                            <artifactId>nullaway</artifactId>
-                            <version>${version.nullaway}</version>
-                        </path>
-                    </annotationProcessorPaths>
+                    <!-- Warnings, Error Prone and NullAway belong to .ci/lint, which has an output of its own. -->
+                    <proc>none</proc>
                 </configuration>
-                <executions>
-                    <execution>
-                        <id>default-testCompile</id>
-                        <configuration>
-                            <!-- Tests hand null to what they provoke on purpose. -->
-                            <compilerArgs combine.self="override">
-                                <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                                <arg>${slipway.warnings}</arg>
-                                <arg>-XDcompilePolicy=simple</arg>
-                                <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
-                            </compilerArgs>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -869,16 +836,6 @@
 
     <profiles>
         <profile>
-            <!-- Each JDK adds warnings. CI has 17 and does not see them, so they must not stop a user's build. -->
-            <id>later-jdk</id>
-            <activation>
-                <jdk>[18,)</jdk>
-            </activation>
-            <properties>
-                <slipway.warnings>-deprecation</slipway.warnings>
-            </properties>
-        </profile>
-        <profile>
             <!-- For `./slipway test`, which starts the tests itself: each module writes down their class path. -->
             <id>tests</id>
             <build>
@@ -904,7 +861,7 @@
             </build>
         </profile>
         <profile>
-            <!-- The first build on a user's machine: compile and package, no checks. CI and developers build without it. -->
+            <!-- The first build on a user's machine, and that of a release: compile and package, without the tests. -->
             <id>quick</id>
             <!-- A plugin that is only skipped is still downloaded, and so are the libraries of tests. -->
             <build>
@@ -912,10 +869,6 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>
-                        <configuration combine.self="override">
-                            <parameters>true</parameters>
-                            <proc>none</proc>
-                        </configuration>
                         <executions>
                             <execution>
                                 <id>default-testCompile</id>
@@ -939,16 +892,6 @@
                         <executions>
                             <execution>
                                 <id>default-test</id>
-                                <phase>none</phase>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-enforcer-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>frame</id>
                                 <phase>none</phase>
                             </execution>
                         </executions>
