@@ -33,6 +33,8 @@ final class ResultListener implements TestExecutionListener {
     private final InstantSource clock = InstantSource.system();
     private final Map<TestIdentifier, Instant> starts = new ConcurrentHashMap<>();
 
+    private final Map<TestIdentifier, Duration> used = new ConcurrentHashMap<>();
+
     ResultListener(TestPlan plan, Consumer<Result> results, PrintStream log) {
         this.plan = plan;
         this.results = results;
@@ -42,6 +44,7 @@ final class ResultListener implements TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier test) {
         starts.put(test, clock.instant());
+        used.put(test, ProcessorTime.used());
     }
 
     /** A skipped class counts as all its tests. */
@@ -56,7 +59,7 @@ final class ResultListener implements TestExecutionListener {
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         Instant now = clock.instant();
         long millis = Duration.between(starts.getOrDefault(test, now), now).toMillis();
-        log.println("-- " + result.getStatus() + " " + millis + " ms " + name(test));
+        log.println("-- " + result.getStatus() + " " + millis + " ms, CPU " + ProcessorTime.used().minus(used.getOrDefault(test, Duration.ZERO)).toMillis() + " ms " + name(test));
         switch (result.getStatus()) {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
