@@ -15,8 +15,11 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,11 +51,19 @@ record BuiltModule(Path root, String name) {
         return entries;
     }
 
-    /** Returns the classes whose names end with {@code Test}. The sources decide: stale class files do not count. */
-    List<TestClass> testClasses() throws IOException {
+    /**
+     * What a module's sources hold.
+     *
+     * @param classes those whose names end with {@code Test}
+     * @param inNoTier a failure for each test that none of these runs
+     */
+    record Tests(List<TestClass> classes, List<Result> inNoTier) {}
+
+    /** Reads the tests. The sources decide: stale class files do not count. */
+    Tests tests(Times times) throws IOException {
         Path sources = folder().resolve("src/test/java");
         if (!Files.isDirectory(sources)) {
-            return List.of();
+            return new Tests(List.of(), List.of());
         }
         List<URL> urls = new ArrayList<>();
         for (String entry : classPath()) {
@@ -60,14 +71,39 @@ record BuiltModule(Path root, String name) {
         }
         try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), BuiltModule.class.getClassLoader());
                 Stream<Path> files = Files.walk(sources)) {
-            return files.map(file -> sources.relativize(file).toString())
-                    .filter(file -> file.endsWith("Test.java"))
-                    .sorted()
-                    .map(file -> load(loader, file))
-                    .filter(type -> !Modifier.isAbstract(type.getModifiers()))
-                    .map(this::describe)
-                    .toList();
+            List<Class<?>> types = new ArrayList<>();
+            for (Path file : files.sorted().toList()) {
+                String path = sources.relativize(file).toString();
+                if (path.endsWith("Test.java")
+                        || (path.endsWith(".java") && Files.readString(file).contains("org.junit.jupiter"))) {
+                    types.add(load(loader, path));
+                }
+            }
+            return tests(types, times);
         }
+    }
+
+    Tests tests(List<Class<?>> types, Times times) {
+        List<TestClass> classes = new ArrayList<>();
+        Set<Method> unreached = new LinkedHashSet<>();
+        types.forEach(type -> unreached.addAll(TestMethods.declaredIn(type)));
+        List<Result> inNoTier = new ArrayList<>();
+        for (Class<?> type : types) {
+            if (type.getName().endsWith("Test") && !Modifier.isAbstract(type.getModifiers())) {
+                List<TestMethods.Found> found = TestMethods.of(type);
+                found.forEach(test -> unreached.remove(test.method()));
+                if (found.isEmpty()) {
+                    inNoTier.add(Result.failed(type.getSimpleName(), "is in no tier: it has no test method"));
+                } else {
+                    classes.add(describe(type, found, times));
+                }
+            }
+        }
+        unreached.forEach(method -> inNoTier.add(Result.failed(
+                method.getDeclaringClass().getName() + "#" + method.getName(),
+                "is in no tier, so nothing runs it. End the name of its class with Test, or mark an inner class"
+                        + " with @Nested.")));
+        return new Tests(classes, inNoTier);
     }
 
     private Class<?> load(ClassLoader loader, String file) {
@@ -78,36 +114,36 @@ record BuiltModule(Path root, String name) {
         }
     }
 
-    private TestClass describe(Class<?> type) {
+    private TestClass describe(Class<?> type, List<TestMethods.Found> found, Times times) {
         SystemTest system = type.getAnnotation(SystemTest.class);
-        int longSeconds = longTests(type).mapToInt(LongTest::seconds).sum();
-        Set<Trait> traits = EnumSet.noneOf(Trait.class);
-        if (type.isAnnotationPresent(LongTest.class)) {
-            traits.add(Trait.ONLY_LONG);
-        }
+        Map<Tier, Integer> seconds = new EnumMap<>(Tier.class);
+        found.forEach(test -> seconds.put(test.tier(), times.of(type.getName(), test.tier(), system != null)));
+        Set<String> guards = Stream.<AnnotatedElement>concat(
+                        Stream.of(type), found.stream().map(TestMethods.Found::method))
+                .filter(element -> element.isAnnotationPresent(LongTest.class))
+                .flatMap(element -> Stream.of(element.getAnnotation(LongTest.class).guards()))
+                .collect(Collectors.toSet());
         if (system == null) {
-            return name.equals(SIMULATION)
-                    ? new TestClass(name, type.getName(), Part.SIMULATION, name, 20, longSeconds, List.of(), traits)
-                    : new TestClass(name, type.getName(), Part.UNIT, name, 1, longSeconds, List.of(), traits);
+            Part part = name.equals(SIMULATION) ? Part.SIMULATION : Part.UNIT;
+            return new TestClass(name, type.getName(), part, name, seconds, List.of(), Set.of(), List.of(), guards);
         }
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
         if (system.journey()) {
             traits.add(Trait.JOURNEY);
         }
         if (system.defaultPorts()) {
             traits.add(Trait.DEFAULT_PORTS);
         }
-        String group = system.shares().isEmpty() ? type.getSimpleName() : system.shares();
         return new TestClass(
                 name,
                 type.getName(),
                 system.part(),
-                group,
-                system.seconds(),
-                longSeconds,
+                system.shares().isEmpty() ? type.getSimpleName() : system.shares(),
+                seconds,
                 methods(type, Testable.class),
                 traits,
                 methods(type, LongTest.class),
-                longTests(type).flatMap(test -> Stream.of(test.guards())).collect(Collectors.toSet()));
+                guards);
     }
 
     private static List<String> methods(Class<?> type, Class<? extends Annotation> marked) {
@@ -119,11 +155,5 @@ record BuiltModule(Path root, String name) {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    private static Stream<LongTest> longTests(Class<?> type) {
-        return Stream.<AnnotatedElement>concat(Stream.of(type), Stream.of(type.getDeclaredMethods()))
-                .filter(element -> element.isAnnotationPresent(LongTest.class))
-                .map(element -> element.getAnnotation(LongTest.class));
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.testing.Part;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Test classes of one module that run in one process, one after the other. */
 record Job(List<Entry> entries) {
@@ -18,9 +19,18 @@ record Job(List<Entry> entries) {
 
     /**
      * @param method the only method to run, or empty for all
-     * @param withLong whether the long tests of the class run too
+     * @param tiers those whose tests run
      */
-    record Entry(TestClass test, String method, boolean withLong) {
+    record Entry(TestClass test, String method, Set<Tier> tiers) {
+        Entry {
+            tiers = tiers.stream().filter(test.tiers()::contains).collect(Collectors.toUnmodifiableSet());
+        }
+
+        /** With the tests of all tiers. */
+        static Entry whole(TestClass test, String method) {
+            return new Entry(test, method, test.tiers());
+        }
+
         /** As {@code --test} takes it. */
         String name() {
             return test.simpleName() + (method.isEmpty() ? "" : "#" + method);
@@ -53,16 +63,23 @@ record Job(List<Entry> entries) {
         if (entries.stream().anyMatch(entry -> entry.test().has(TestClass.Trait.DEFAULT_PORTS))) {
             needs.add(Scarce.DEFAULT_PORTS);
         }
-        if (part() == Part.SERVICES && seconds() >= HEAVY_SECONDS) {
+        if (part() == Part.SERVICES && hasLongTests() && seconds() >= HEAVY_SECONDS) {
             needs.add(Scarce.PROCESSORS);
         }
         return needs;
     }
 
+    boolean hasWholeClasses() {
+        return entries.stream().allMatch(entry -> entry.method().isEmpty());
+    }
+
+    boolean hasLongTests() {
+        return entries.stream().anyMatch(entry -> entry.tiers().contains(Tier.LONG));
+    }
+
     int seconds() {
         return entries.stream()
-                .mapToInt(entry -> entry.test().seconds()
-                        + (entry.withLong() ? entry.test().longSeconds() : 0))
+                .mapToInt(entry -> entry.test().seconds(entry.tiers()))
                 .sum();
     }
 

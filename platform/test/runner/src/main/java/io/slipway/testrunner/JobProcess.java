@@ -43,18 +43,19 @@ final class JobProcess {
         this.folder = folder;
     }
 
+    record Report(List<Result> results, List<Timing> timings) {}
+
     Path log() {
         return file(".log");
     }
 
     /** @param properties such as {@code -Dslipway.simulation.seed=1} */
-    List<Result> run(List<String> properties) throws IOException, InterruptedException {
+    Report run(List<String> properties) throws IOException, InterruptedException {
         Files.writeString(file(".results"), "");
         Files.write(
                 file(".targets"),
                 job.entries().stream()
-                        .map(entry ->
-                                new JobMain.Target(entry.test().name(), entry.method(), entry.withLong()).toLine())
+                        .map(entry -> JobMain.Target.of(entry).toLine())
                         .toList());
         ProcessBuilder builder = new ProcessBuilder(command(properties))
                 .directory(module.folder().toFile())
@@ -74,15 +75,21 @@ final class JobProcess {
         return results("its process was killed after " + limit.toMinutes() + " minutes");
     }
 
-    private List<Result> results(String ifIncomplete) throws IOException {
+    private Report results(String ifIncomplete) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(file(".results")));
         boolean complete = lines.remove(JobMain.COMPLETE);
-        List<Result> results =
-                new ArrayList<>(lines.stream().map(Result::ofLine).toList());
-        if (!complete || results.isEmpty()) {
-            results.add(new Result(Result.Outcome.FAILED, job.name(), complete ? "no test matches" : ifIncomplete));
+        Report report = new Report(new ArrayList<>(), new ArrayList<>());
+        for (String line : lines) {
+            if (line.startsWith(Timing.PREFIX)) {
+                report.timings().add(Timing.ofLine(line));
+            } else {
+                report.results().add(Result.ofLine(line));
+            }
         }
-        return results;
+        if (!complete || report.results().isEmpty()) {
+            report.results().add(Result.failed(job.name(), complete ? "no test has run" : ifIncomplete));
+        }
+        return report;
     }
 
     private List<String> command(List<String> properties) throws IOException {
@@ -96,8 +103,7 @@ final class JobProcess {
         if (job.part() != Part.SIMULATION) {
             command.add(QUICK_COMPILER);
         }
-        if (job.entries().stream()
-                .anyMatch(entry -> entry.withLong() && entry.test().longSeconds() > 0)) {
+        if (job.hasLongTests()) {
             // The usual limit is too close to what a long test takes beside others.
             command.add("-Djunit.jupiter.execution.timeout.default=30m");
         }

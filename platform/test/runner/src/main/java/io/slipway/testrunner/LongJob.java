@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 /**
  * The long tests of a class, or one of them, in a process of their own.
  *
- * @param seconds the estimated time
+ * @param seconds the recorded time
  */
 record LongJob(Job job, int seconds) {
     /** Divides a class where its methods do not build on each other. */
     static List<LongJob> of(TestClass test) {
-        if (test.longSeconds() == 0) {
+        if (!test.tiers().contains(Tier.LONG)) {
             return List.of();
         }
         if (LongShares.isDivided(test)) {
@@ -25,7 +25,7 @@ record LongJob(Job job, int seconds) {
         }
         return List.of(
                 test.longMethods().isEmpty()
-                        ? of(test, "long", List.of(""), test.seconds() + test.longSeconds())
+                        ? of(test, "long", List.of(""), test.seconds(test.tiers()))
                         : of(test, "long", test.longMethods(), test.longSeconds()));
     }
 
@@ -33,7 +33,7 @@ record LongJob(Job job, int seconds) {
         TestClass alone = test.inGroup(test.simpleName() + "-" + suffix);
         return new LongJob(
                 new Job(methods.stream()
-                        .map(method -> new Job.Entry(alone, method, true))
+                        .map(method -> Job.Entry.whole(alone, method))
                         .toList()),
                 seconds);
     }

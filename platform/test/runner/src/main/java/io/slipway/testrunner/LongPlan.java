@@ -66,6 +66,11 @@ final class LongPlan {
         return concerns.getOrDefault(one, Set.of());
     }
 
+    /** The jobs that guard a change, in their order. */
+    List<Job> guards() {
+        return concerned.stream().map(LongJob::job).toList();
+    }
+
     int size() {
         return byJob.size();
     }

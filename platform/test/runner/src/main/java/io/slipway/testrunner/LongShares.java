@@ -15,7 +15,7 @@ final class LongShares {
 
     static List<List<Job.Entry>> of(List<TestClass> classes) {
         List<TestClass> longestFirst = classes.stream()
-                .filter(test -> test.longSeconds() > 0)
+                .filter(test -> test.tiers().contains(Tier.LONG))
                 .sorted(Comparator.comparingInt(TestClass::longSeconds)
                         .reversed()
                         .thenComparing(TestClass::name))
@@ -23,16 +23,16 @@ final class LongShares {
         List<List<Job.Entry>> shares = new ArrayList<>();
         for (TestClass test : longestFirst) {
             if (isDivided(test)) {
-                test.methods().forEach(method -> shares.add(List.of(new Job.Entry(test, method, true))));
+                test.methods().forEach(method -> shares.add(List.of(Job.Entry.whole(test, method))));
             } else if (test.longSeconds() <= MAX_SECONDS) {
-                add(new Job.Entry(test, "", true), shares);
+                add(Job.Entry.whole(test, ""), shares);
             }
         }
         return shares;
     }
 
     static boolean isDivided(TestClass test) {
-        return test.has(TestClass.Trait.ONLY_LONG)
+        return test.isOnlyLong()
                 && test.methods().size() > 1
                 && test.longSeconds() > SECONDS
                 && test.longSeconds() <= MAX_SECONDS * test.methods().size();

@@ -16,6 +16,10 @@ record Result(Outcome outcome, String test, String detail) {
         SKIPPED
     }
 
+    static Result failed(String test, String detail) {
+        return new Result(Outcome.FAILED, test, detail);
+    }
+
     /** Reads what {@link #toLine} has written. */
     static Result ofLine(String line) {
         String[] fields = line.split(" ", -1);

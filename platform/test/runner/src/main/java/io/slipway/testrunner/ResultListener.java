@@ -2,13 +2,8 @@ package io.slipway.testrunner;
 
 import io.slipway.testrunner.Result.Outcome;
 import java.io.PrintStream;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -19,7 +14,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
-/** Turns JUnit's events into results, and logs the time of each test and the whole trace of each failure. */
+/** Turns JUnit's events into results, and logs the whole trace of each failure. */
 final class ResultListener implements TestExecutionListener {
     private static final int FIRST_LINES = 20;
     private static final int LAST_LINES = 15;
@@ -30,21 +25,11 @@ final class ResultListener implements TestExecutionListener {
     private final TestPlan plan;
     private final Consumer<Result> results;
     private final PrintStream log;
-    private final InstantSource clock = InstantSource.system();
-    private final Map<TestIdentifier, Instant> starts = new ConcurrentHashMap<>();
-
-    private final Map<TestIdentifier, Duration> used = new ConcurrentHashMap<>();
 
     ResultListener(TestPlan plan, Consumer<Result> results, PrintStream log) {
         this.plan = plan;
         this.results = results;
         this.log = log;
-    }
-
-    @Override
-    public void executionStarted(TestIdentifier test) {
-        starts.put(test, clock.instant());
-        used.put(test, ProcessorTime.used());
     }
 
     /** A skipped class counts as all its tests. */
@@ -57,13 +42,12 @@ final class ResultListener implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        Instant now = clock.instant();
-        long millis = Duration.between(starts.getOrDefault(test, now), now).toMillis();
-        log.println("-- " + result.getStatus() + " " + millis + " ms, CPU " + ProcessorTime.used().minus(used.getOrDefault(test, Duration.ZERO)).toMillis() + " ms " + name(test));
         switch (result.getStatus()) {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
                     results.accept(new Result(Outcome.PASSED, name(test), ""));
+                } else if (test.getParentId().isPresent() && plan.getChildren(test).isEmpty()) {
+                    results.accept(Result.failed(name(test), "has made no test"));
                 }
             }
             case ABORTED ->
@@ -78,7 +62,7 @@ final class ResultListener implements TestExecutionListener {
     }
 
     /** With the arguments of a parameterized test, so that a failing seed is in the summary. */
-    private static String name(TestIdentifier test) {
+    static String name(TestIdentifier test) {
         TestSource source = test.getSource().orElse(null);
         if (source instanceof MethodSource method) {
             String arguments =
@@ -92,7 +76,7 @@ final class ResultListener implements TestExecutionListener {
         return className.substring(className.lastIndexOf('.') + 1);
     }
 
-    private static String brief(Throwable failure) {
+    static String brief(Throwable failure) {
         List<String> lines = new ArrayList<>();
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES; depth++, cause = cause.getCause()) {

@@ -3,6 +3,7 @@ package io.slipway.testrunner;
 import io.slipway.testrunner.TestClass.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,10 @@ import java.util.function.Predicate;
  * @param parts labels of parts, and {@code journeys}
  * @param names classes ({@code Name} or {@code Name#method}) or folders of modules; if there are any, only they run
  * @param filter what a class of these parts has to satisfy too
+ * @param tiers those that run in every class
  * @param longTests the classes whose long tests run, or the one method of such a class
  */
-record Selection(Set<String> parts, List<String> names, Predicate<TestClass> filter, List<Job.Entry> longTests) {
+record Selection(Set<String> parts, List<String> names, Predicate<TestClass> filter, Set<Tier> tiers, List<Job.Entry> longTests) {
     /**
      * Returns the jobs, the longest first.
      *
@@ -49,8 +51,11 @@ record Selection(Set<String> parts, List<String> names, Predicate<TestClass> fil
         if (!inPart || !filter.test(test)) {
             return Optional.empty();
         }
-        return turnOf(test)
-                .or(() -> test.has(Trait.ONLY_LONG) ? Optional.empty() : Optional.of(new Job.Entry(test, "", false)));
+        Optional<Job.Entry> turn = turnOf(test);
+        Set<Tier> wanted = EnumSet.copyOf(tiers);
+        turn.ifPresent(entry -> wanted.add(Tier.LONG));
+        return Optional.of(new Job.Entry(test, turn.map(Job.Entry::method).orElse(""), wanted))
+                .filter(entry -> !entry.tiers().isEmpty());
     }
 
     private Optional<Job.Entry> turnOf(TestClass test) {
@@ -61,12 +66,9 @@ record Selection(Set<String> parts, List<String> names, Predicate<TestClass> fil
         return names.stream()
                 .filter(name -> isNamed(test, name))
                 .map(name -> name.contains("#") ? name.substring(name.indexOf('#') + 1) : "")
-                .map(method -> new Job.Entry(
-                        test,
-                        method,
-                        !method.isEmpty()
-                                || test.has(Trait.ONLY_LONG)
-                                || turnOf(test).isPresent()))
+                .map(method -> !method.isEmpty() || test.isOnlyLong() || turnOf(test).isPresent()
+                        ? Job.Entry.whole(test, method)
+                        : new Job.Entry(test, method, EnumSet.of(Tier.QUICK, Tier.CI)))
                 .toList();
     }
 

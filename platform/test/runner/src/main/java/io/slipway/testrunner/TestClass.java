@@ -2,6 +2,7 @@ package io.slipway.testrunner;
 
 import io.slipway.testing.Part;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -9,8 +10,7 @@ import java.util.Set;
  *
  * @param module the folder of its module, relative to the checkout
  * @param group classes of a module with the same group run in one process
- * @param seconds the estimated time without its long tests
- * @param longSeconds the estimated time of its long tests; 0 if it has none
+ * @param seconds the recorded time for each tier in which it has tests
  * @param methods the sorted names of a system test's methods; none if they build on each other
  * @param longMethods those of {@code methods} that are marked as long
  * @param guards what its long tests name as {@link io.slipway.testing.LongTest#guards}
@@ -20,44 +20,46 @@ record TestClass(
         String name,
         Part part,
         String group,
-        int seconds,
-        int longSeconds,
+        Map<Tier, Integer> seconds,
         List<String> methods,
         Set<Trait> traits,
         List<String> longMethods,
         Set<String> guards) {
     enum Trait {
         JOURNEY,
-        ONLY_LONG,
         DEFAULT_PORTS
     }
 
     TestClass {
+        seconds = Map.copyOf(seconds);
         methods = List.copyOf(methods);
         traits = Set.copyOf(traits);
         longMethods = List.copyOf(longMethods);
         guards = Set.copyOf(guards);
     }
 
-    /** A class that guards nothing. */
-    TestClass(
-            String module,
-            String name,
-            Part part,
-            String group,
-            int seconds,
-            int longSeconds,
-            List<String> methods,
-            Set<Trait> traits) {
-        this(module, name, part, group, seconds, longSeconds, methods, traits, List.of(), Set.of());
-    }
-
     TestClass inGroup(String other) {
-        return new TestClass(module, name, part, other, seconds, longSeconds, methods, traits, longMethods, guards);
+        return new TestClass(module, name, part, other, seconds, methods, traits, longMethods, guards);
     }
 
     String simpleName() {
         return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    Set<Tier> tiers() {
+        return seconds.keySet();
+    }
+
+    int seconds(Set<Tier> tiers) {
+        return tiers.stream().mapToInt(tier -> seconds.getOrDefault(tier, 0)).sum();
+    }
+
+    int longSeconds() {
+        return seconds.getOrDefault(Tier.LONG, 0);
+    }
+
+    boolean isOnlyLong() {
+        return tiers().equals(Set.of(Tier.LONG));
     }
 
     boolean has(Trait trait) {

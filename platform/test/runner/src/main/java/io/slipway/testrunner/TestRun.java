@@ -1,6 +1,7 @@
 package io.slipway.testrunner;
 
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,10 @@ public final class TestRun {
     private final InstantSource clock = InstantSource.system();
     private final List<String> properties;
     private final List<Result> results = new ArrayList<>();
+    private final List<Timing> timings = new ArrayList<>();
+    private final List<Timing> ofWholeClasses = new ArrayList<>();
+    private final List<TestClass> classes = new ArrayList<>();
+    private final Duration usedByBuild = ProcessorTime.used();
     private final List<Job> finished = new ArrayList<>();
 
     private TestRun(List<String> properties) {
@@ -41,26 +47,31 @@ public final class TestRun {
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         TestRun run = new TestRun(List.of(arguments));
         try {
-            List<TestClass> classes = run.classes();
-            System.exit(run.run(select(classes), run.fill(classes)) ? 0 : 1);
+            run.readClasses();
+            System.exit(run.run() ? 0 : 1);
         } catch (IllegalArgumentException e) {
             System.err.println("slipway test: " + e.getMessage());
             System.exit(2);
         }
     }
 
-    private List<TestClass> classes() throws IOException {
-        List<TestClass> classes = new ArrayList<>();
-        for (String module : ChangedTests.modules(root)) {
-            classes.addAll(new BuiltModule(root, module).testClasses());
+    private void readClasses() throws IOException {
+        Times times = Times.read(root.resolve(Times.RECORDED));
+        List<String> modules = ChangedTests.modules(root);
+        for (String module : modules) {
+            BuiltModule.Tests tests = new BuiltModule(root, module).tests(times);
+            classes.addAll(tests.classes());
+            results.addAll(tests.inNoTier());
         }
-        return classes;
+        for (Path pom : SourceTree.files("pom.xml")) {
+            String folder = root.relativize(pom.resolveSibling("")).toString();
+            if (Files.readString(pom).contains("<relativePath>") && !modules.contains(folder)) {
+                results.add(Result.failed(folder, "is in no tier: add it to the modules of the root pom.xml"));
+            }
+        }
     }
 
-    private LongPlan fill(List<TestClass> classes) throws IOException {
-        if (option("until").isEmpty()) {
-            return LongPlan.NONE;
-        }
+    private LongPlan longPlan() throws IOException {
         return new LongPlan(
                 classes.stream()
                         .filter(test -> option("parts").contains(test.part().label()))
@@ -69,26 +80,28 @@ public final class TestRun {
                 Integer.getInteger("run.turn", 0));
     }
 
-    private static List<Job> select(List<TestClass> classes) {
-        Predicate<TestClass> filter = test -> true;
-        if (Boolean.getBoolean("run.rest")) {
-            filter = test -> test.runsPrograms() && !test.has(TestClass.Trait.JOURNEY);
+    private List<Job> select() throws IOException {
+        if (Boolean.getBoolean("run.guards")) {
+            return longPlan().guards();
         }
         List<String> changed = option("changed");
-        if (!changed.isEmpty()) {
-            filter = filter.and(test -> changed.contains(test.name())
-                    || changed.contains(test.runsPrograms() ? test.part().label() : test.module()));
-        }
-        return new Selection(Set.copyOf(option("parts")), option("names"), filter, longTests(classes)).jobs(classes);
+        Predicate<TestClass> filter = test -> changed.isEmpty()
+                || changed.contains(test.name())
+                || changed.contains(test.runsPrograms() ? test.part().label() : test.module());
+        return new Selection(Set.copyOf(option("parts")), option("names"), filter, tiers(), longTests()).jobs(classes);
     }
 
-    private static List<Job.Entry> longTests(List<TestClass> classes) {
+    private static Set<Tier> tiers() {
+        return option("tiers").stream().map(Tier::ofLabel).collect(Collectors.toSet());
+    }
+
+    private List<Job.Entry> longTests() {
         String wanted = System.getProperty("run.long", "");
         if (wanted.isEmpty()) {
             return List.of();
         }
         if (wanted.equals("all")) {
-            return classes.stream().map(test -> new Job.Entry(test, "", true)).toList();
+            return classes.stream().map(test -> Job.Entry.whole(test, "")).toList();
         }
         List<List<Job.Entry>> shares = LongShares.of(classes);
         int number = Math.floorMod(Long.parseLong(wanted), shares.size());
@@ -107,7 +120,9 @@ public final class TestRun {
                 .toList();
     }
 
-    private boolean run(List<Job> jobs, LongPlan fill) throws IOException, InterruptedException, ExecutionException {
+    private boolean run() throws IOException, InterruptedException, ExecutionException {
+        List<Job> jobs = select();
+        LongPlan fill = option("until").isEmpty() ? LongPlan.NONE : longPlan();
         int processors = Runtime.getRuntime().availableProcessors();
         int lanes = Integer.getInteger("run.jobs", Math.min(4, processors + 1));
         Files.createDirectories(logs);
@@ -121,12 +136,28 @@ public final class TestRun {
         for (JobQueue queue : fill.queues(jobs, processors, () -> timeTo(until), () -> timeTo(limit))) {
             empty(queue, lanes, jobs.size() + fill.size());
         }
-        Summary summary = new Summary(results, inCi);
         System.out.println();
+        recordTimes();
         fill.leftOut(finished).forEach(System.out::println);
-        LongPlan.cutOff(jobs, finished).forEach(System.out::println);
+        List<String> cutOff = LongPlan.cutOff(jobs, finished);
+        cutOff.forEach(System.out::println);
+        if (inCi && !cutOff.isEmpty()) {
+            results.add(Result.failed("--limit", "With CI=true, a test that did not run fails the run."));
+        }
+        Summary summary = new Summary(results, inCi);
         summary.lines().forEach(System.out::println);
         return summary.isGreen();
+    }
+
+    private void recordTimes() throws IOException {
+        Path file = logs.resolve("times.txt");
+        Times.read(Files.exists(file) ? file : root.resolve(Times.RECORDED))
+                .with(ofWholeClasses, classes)
+                .write(file);
+        Duration elapsed = Duration.between(Instant.ofEpochSecond(Long.getLong("run.start", 0)), clock.instant());
+        Spending spending = new Spending(timings, elapsed, ProcessorTime.used().minus(usedByBuild));
+        spending.slowestClasses().forEach(System.out::println);
+        option("budget").forEach(tier -> System.out.println(spending.shareOf(Tier.ofLabel(tier))));
     }
 
     private Duration timeTo(Instant end) {
@@ -154,10 +185,15 @@ public final class TestRun {
     private void runJob(Job job, int total) throws IOException, InterruptedException {
         Instant start = clock.instant();
         JobProcess process = new JobProcess(job, root, logs);
-        Summary own = new Summary(process.run(properties), inCi);
+        JobProcess.Report report = process.run(properties);
+        Summary own = new Summary(report.results(), inCi);
         long seconds = Duration.between(start, clock.instant()).toSeconds();
         synchronized (results) {
             results.addAll(own.results());
+            timings.addAll(report.timings());
+            if (new Summary(report.results(), true).isGreen() && job.hasWholeClasses()) {
+                ofWholeClasses.addAll(report.timings());
+            }
             finished.add(job);
             System.out.printf(
                     "[%2d/%d] %-10s %-38s %4d s  %s%s%n",

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,11 +32,40 @@ class JobProcessTest {
     Path root;
 
     private Summary run(Class<?> sample, String method, boolean withLong) throws Exception {
+        Set<Tier> tiers = withLong ? Set.of(Tier.values()) : Set.of(Tier.QUICK);
+        return new Summary(report(method, tiers, sample).results(), false);
+    }
+
+    private JobProcess.Report report(String method, Set<Tier> tiers, Class<?>... samples) throws Exception {
         Files.createDirectories(root.resolve("m/src/test"));
         Files.writeString(Files.createDirectories(root.resolve("m/target")).resolve("test.classpath"), "none.jar");
-        TestClass test = new TestClass("m", sample.getName(), Part.UNIT, "m", 1, 0, List.of(), Set.of());
-        Job job = new Job(List.of(new Job.Entry(test, method, withLong)));
-        return new Summary(new JobProcess(job, root, root).run(List.of()), false);
+        Map<Tier, Integer> seconds = Map.of(Tier.QUICK, 1, Tier.CI, 1, Tier.LONG, 1);
+        Job job = new Job(Stream.of(samples)
+                .map(sample -> new TestClass("m", sample.getName(), Part.UNIT, "m", seconds, List.of(), Set.of(), List.of(), Set.of()))
+                .map(test -> new Job.Entry(test, method, tiers))
+                .toList());
+        return new JobProcess(job, root, root).run(List.of());
+    }
+
+    @Test
+    @SlowTest
+    void runsAndTimesEachTierApart() throws Exception {
+        assertThat(report("", Set.of(Tier.CI), PartlySlow.class).results())
+                .map(Result::test)
+                .containsExactly("JobProcessTest$PartlySlow#slow");
+        assertThat(report("", Set.of(Tier.values()), PartlySlow.class).timings())
+                .map(timing -> timing.className() + " " + timing.tier())
+                .containsExactly(PartlySlow.class.getName() + " QUICK", PartlySlow.class.getName() + " CI");
+    }
+
+    @Test
+    @SlowTest
+    void aTestThatDoesNotRunFailsAlsoBesideOnesThatPass() throws Exception {
+        assertThat(new Summary(report("", Set.of(Tier.QUICK), Mixed.class, NoCases.class, Result.class).results(), false).lines())
+                .containsSequence("FAILED JobProcessTest$NoCases#cases", "  has made no test")
+                .containsSequence("FAILED " + Result.class.getName(), "  no test matches")
+                .endsWith("1 passed, 2 failed, 0 skipped");
+        assertThat(run(Unreachable.class, "", false).lines()).anyMatch(line -> line.contains("must not be private"));
     }
 
     @Test
@@ -46,6 +80,7 @@ class JobProcessTest {
     }
 
     @Test
+    @SlowTest
     void aLongFailureKeepsItsBeginningAndItsEnd() throws Exception {
         assertThat(run(Verbose.class, "", false).lines())
                 .containsSubsequence(
@@ -57,21 +92,25 @@ class JobProcessTest {
     }
 
     @Test
+    @SlowTest
     void aMisspelledMethodFails() throws Exception {
-        assertThat(run(Mixed.class, "flais", true).lines()).contains("FAILED m", "  no test matches");
+        assertThat(run(Mixed.class, "flais", true).lines()).contains("  no test matches");
     }
 
     @Test
+    @SlowTest
     void aClassThatCannotStartFails() throws Exception {
         assertThat(run(BrokenStart.class, "", false).lines()).contains("FAILED JobProcessTest$BrokenStart");
     }
 
     @Test
+    @SlowTest
     void aTestThatEndsItsProcessWithZeroFails() throws Exception {
         assertThat(run(Exits.class, "", false).lines()).contains("  its process ended early, with exit code 0");
     }
 
     @Test
+    @SlowTest
     void aSkippedClassCountsAllItsTestsAndFailsOnlyInCi() throws Exception {
         Summary summary = run(Skipped.class, "", true);
 
@@ -81,6 +120,7 @@ class JobProcessTest {
     }
 
     @Test
+    @SlowTest
     void aFreshSeedThatFailsIsPrintedAndRunsAgain() throws Exception {
         Summary first = run(Seeded.class, "", false);
         String seed =
@@ -94,6 +134,31 @@ class JobProcessTest {
                 .endsWith("1 passed, 2 failed, 0 skipped");
     }
 
+    @SampleTests
+    static class PartlySlow {
+        @Test
+        void quick() {}
+
+        @Test
+        @SlowTest
+        void slow() {}
+    }
+
+    @SampleTests
+    static class NoCases {
+        @TestFactory
+        List<DynamicTest> cases() {
+            return List.of();
+        }
+    }
+
+    @SampleTests
+    static class Unreachable extends Mixed {
+        @Test
+        private void hidden() {}
+    }
+
+    @SampleTests
     static class Mixed {
         @Test
         @LongTest(seconds = 1, guards = "runner")
@@ -117,6 +182,7 @@ class JobProcessTest {
         }
     }
 
+    @SampleTests
     static class Verbose {
         @Test
         void fails() {
@@ -124,6 +190,7 @@ class JobProcessTest {
         }
     }
 
+    @SampleTests
     static class Exits {
         @Test
         void exits() {
@@ -141,6 +208,7 @@ class JobProcessTest {
         }
     }
 
+    @SampleTests
     static class Seeded {
         static LongStream seeds() {
             return RandomSeeds.of(LongStream.of(1), 1);

@@ -7,10 +7,10 @@ import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
-import io.slipway.testrunner.TestClass.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +26,7 @@ class LongPlanTest {
             guarding("Failover", 200, "postgresql"),
             guarding("Users", 100, "postgresql"),
             guarding("Kafka", 300, "kafka"));
-    private static final Job REQUIRED = new Job(List.of(new Job.Entry(guarding("Required", 1000, "none"), "", true)));
+    private static final Job REQUIRED = new Job(List.of(Job.Entry.whole(guarding("Required", 1000, "none"), "")));
 
     private static TestClass guarding(String name, int seconds, String guard) {
         return new TestClass(
@@ -34,10 +34,9 @@ class LongPlanTest {
                 "p." + name,
                 Part.SYSTEM,
                 "shared",
-                0,
-                seconds,
+                Map.of(Tier.LONG, seconds),
                 List.of("a"),
-                Set.of(Trait.ONLY_LONG),
+                Set.of(),
                 List.of(),
                 Set.of(guard));
     }
@@ -73,6 +72,7 @@ class LongPlanTest {
                 .map(Job::name)
                 .containsExactly("shared", "Users-long", "Kafka-long", "Failover-long", "Spark-long");
         assertThat(plan.leftOut(ran)).isEmpty();
+        assertThat(plan.guards()).map(Job::name).containsExactly("Users-long", "Kafka-long", "Failover-long");
     }
 
     @Test
@@ -122,7 +122,7 @@ class LongPlanTest {
     @Test
     void theOrdinaryMethodsOfAClassDoNotRunTwice() {
         TestClass test = new TestClass(
-                "m", "p.Ui", Part.SYSTEM, "Ui", 90, 40, List.of("a", "b", "c"), Set.of(), List.of("a", "c"), Set.of());
+                "m", "p.Ui", Part.SYSTEM, "Ui", Map.of(Tier.CI, 90, Tier.LONG, 40), List.of("a", "b", "c"), Set.of(), List.of("a", "c"), Set.of());
 
         assertThat(LongJob.of(test)).map(LongJob::names).containsExactly("Ui#a,Ui#c");
     }
