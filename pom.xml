@@ -836,6 +836,22 @@
 
     <profiles>
         <profile>
+            <!-- Only names the tools of .ci/lint-java. -->
+            <id>lint</id>
+            <dependencies>
+                <dependency>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${version.errorprone}</version>
+                </dependency>
+                <dependency>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${version.nullaway}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
             <!-- For `./slipway test`, which starts the tests itself: each module writes down their class path. -->
             <id>tests</id>
             <build>

@@ -1,0 +1,97 @@
+package io.slipway.testrunner;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
+import javax.tools.ToolProvider;
+
+/**
+ * Compiles files of a built checkout once more, with all warnings, Error Prone and NullAway. It writes to
+ * {@code target/checks}, so no earlier build can make it skip a file. {@code .ci/lint-java} starts it with Error Prone on
+ * its class path, which is then loaded once and not for each module.
+ */
+public final class JavaChecks {
+    private static final List<String> OPTIONS = List.of(
+            "--release=17",
+            "-parameters",
+            "-proc:none",
+            "-implicit:none",
+            "-Xlint:all,-processing,-serial,-classfile,-path",
+            // Each JDK adds warnings. CI has 17 and does not see them, so they must not fail the check elsewhere.
+            Runtime.version().feature() == 17 ? "-Werror" : "-deprecation",
+            "-XDcompilePolicy=simple",
+            "--should-stop=ifError=FLOW");
+
+    private static final String FOR_MAIN = "-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true"
+            + " -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF"
+            + " -Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:CanIgnoreReturnValueSuggester:OFF"
+            + " -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF";
+
+    /** Tests hand null to what they provoke on purpose. */
+    private static final String FOR_TESTS = "-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF";
+
+    private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    private final List<String> files;
+    private int checked;
+
+    private JavaChecks(List<String> files) {
+        this.files = files;
+    }
+
+    /** @param arguments the root of the checkout; the files, relative to it, come on the standard input */
+    public static void main(String[] arguments) throws IOException {
+        Path root = Path.of(arguments[0]);
+        JavaChecks checks = new JavaChecks(new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toList());
+        boolean clean = true;
+        for (String name : ChangedTests.modules(root)) {
+            BuiltModule module = new BuiltModule(root, name);
+            clean &= checks.check(module, "main", FOR_MAIN);
+            clean &= checks.check(module, "test", FOR_TESTS);
+        }
+        new PrintStream(System.out, true, StandardCharsets.UTF_8)
+                .println("Checked " + checks.checked + " Java files with Error Prone and NullAway");
+        System.exit(clean ? 0 : 1);
+    }
+
+    private boolean check(BuiltModule module, String kind, String plugin) throws IOException {
+        Set<Path> sources = new TreeSet<>();
+        files.stream()
+                .filter(file -> file.startsWith(module.name() + "/src/" + kind + "/java/") && file.endsWith(".java"))
+                .forEach(file -> sources.add(module.root().resolve(file)));
+        if (sources.isEmpty()) {
+            return true;
+        }
+        checked += sources.size();
+        // These say whether a package is checked for null.
+        sources.addAll(sources.stream()
+                .map(source -> source.resolveSibling("package-info.java"))
+                .filter(Files::exists)
+                .toList());
+        try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            manager.setLocationFromPaths(
+                    StandardLocation.CLASS_PATH,
+                    module.classPath().stream().map(Path::of).toList());
+            manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            // Error Prone only looks for NullAway if there is such a path.
+            manager.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
+            manager.setLocationFromPaths(
+                    StandardLocation.CLASS_OUTPUT,
+                    List.of(Files.createDirectories(module.root().resolve("target/checks"))));
+            List<String> options = new ArrayList<>(OPTIONS);
+            options.add(plugin);
+            return compiler.getTask(null, manager, null, options, null, manager.getJavaFileObjectsFromPaths(sources))
+                    .call();
+        }
+    }
+}
