@@ -166,7 +166,7 @@ class AirGapSystemTest {
         Files.writeString(packages.resolve("B/" + name + "/0/marathon.json.mustache"), """
             {"id": "{{service.name}}", "cpus": 0.1, "mem": 32, "networks": [{"mode": "container/bridge"}],
              "container": {"docker": {"image": "%s", "forcePullImage": true}, "portMappings": [{"containerPort": 80}]},
-             "healthChecks": [{"protocol": "HTTP", "intervalSeconds": 2, "timeoutSeconds": 1}]}
+             "healthChecks": [{"protocol": "HTTP", "intervalSeconds": 2}]}
             """.formatted(image));
     }
 

@@ -72,10 +72,6 @@ class AuthSystemTest {
             assertThat(cli(url, "policy", "show", "/team/a").out()).contains("are enforced", "run as team-team");
             slipway.kill();
             slipway.start();
-            Slipway.await(
-                    "the output of the second start",
-                    SOON,
-                    () -> slipway.output().split("Started in ", -1).length == 3 ? true : null);
             assertThat(slipway.output().split("admin, password ", -1))
                     .as("shown by the first start only")
                     .hasSize(2);

@@ -24,7 +24,7 @@ class ContainerNetworksSystemTest extends ContainerApps {
               'portMappings':[{'containerPort':80}],
               'volumes':[{'containerPath':'/data','mode':'RW',
                 'external':{'provider':'dvdi','name':'named','options':{'dvdi/driver':'local'}}}]},
-            'healthChecks':[{'protocol':'HTTP','portIndex':0,'intervalSeconds':2,'timeoutSeconds':1},
+            'healthChecks':[{'protocol':'HTTP','portIndex':0,'intervalSeconds':2},
               {'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':2,
                'command':{'value':'test $(hostname) = inner && test -d /data'}}]""".formatted(NGINX));
         awaitHealthy("inner");

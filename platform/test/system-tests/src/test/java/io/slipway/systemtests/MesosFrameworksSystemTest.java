@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.slipway.testing.Await;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ class MesosFrameworksSystemTest {
     @BeforeAll
     static void up() {
         slipway = Slipway.up(folder.resolve("home"), "--agents", "1", "--resources", "cpus:4;mem:4096");
-        awaitAgent();
     }
 
     @AfterAll
@@ -58,13 +56,6 @@ class MesosFrameworksSystemTest {
                 "all executors to end",
                 Duration.ofMinutes(1),
                 () -> slipway.json("/agent/" + agent() + "/containers").isEmpty() ? true : null);
-    }
-
-    /** It registers after {@code up} is ready. Until then the master knows no task, and drops a kill. */
-    private static void awaitAgent() {
-        Await.until(
-                "the agent to register",
-                () -> slipway.json("/mesos/slaves").at("/slaves/0/active").asBoolean());
     }
 
     private static String agent() {
@@ -114,7 +105,6 @@ class MesosFrameworksSystemTest {
 
         slipway.kill();
         slipway.start();
-        awaitAgent();
         framework.subscribe(slipway.url());
         framework.send(
                 framework.call(Call.Type.KILL).setKill(Call.Kill.newBuilder().setTaskId(running.getTaskId())));

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Runs plans of a service with two failures at each step: its node is killed, and so is the leading master, which runs
- * the scheduler and the plan. The plan is paused meanwhile, so that no further step begins unnoticed.
+ * Runs plans of a service with two failures at one step: its node is killed, and so is the leading master, which runs
+ * the scheduler and the plan. Each run draws another step; the simulation tries them all. {@code -Dslipway.plan.step=N}
+ * repeats a run, and {@code all} takes every step. The plan is paused at each, so that none begins unnoticed.
  */
 record PlanFaults(MasterFleet fleet, String service) {
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -41,20 +43,34 @@ record PlanFaults(MasterFleet fleet, String service) {
         Map<Integer, String> before = tasksAtTheStart;
         List<String> ids = new ArrayList<>();
         List<String> names = new ArrayList<>();
-        for (int left = steps(plan).size(); left > 0; left--) {
+        int count = steps(plan).size();
+        String chosen = System.getProperty("slipway.plan.step", String.valueOf(ThreadLocalRandom.current().nextInt(count)));
+        System.out.println(plan + ": repeat with -Dslipway.plan.step=" + chosen);
+        for (int index = 0; index < count; index++) {
             JsonNode step = Slipway.await("the step after " + names, LIMIT, () -> begun(plan, ids));
             change(plan, "interrupt", "{}");
             ids.add(step.path("id").asText());
             names.add(step.path("name").asText());
-            System.out.println(plan + ": failures at " + step.path("message") + ", " + step.path("status"));
-            killNode(step, before);
-            fleet.failOver();
+            if (chosen.equals("all") || Integer.parseInt(chosen) % count == index) {
+                System.out.println(plan + ": failures at " + step.path("message") + ", " + step.path("status"));
+                killNode(step, before);
+                fleet.failOver();
+            } else {
+                awaitEnd(plan, step);
+            }
             awaitHealthy(before.size());
             before = tasks();
             change(plan, "continue", "{}");
         }
         awaitComplete(plan);
         return names;
+    }
+
+    private void awaitEnd(String plan, JsonNode step) {
+        Slipway.await("the end of " + step.path("name"), LIMIT, () -> steps(plan).stream()
+                .filter(now -> now.path("id").equals(step.path("id")) && now.has("finishedAt"))
+                .findFirst()
+                .orElse(null));
     }
 
     private String awaitComplete(String plan) {

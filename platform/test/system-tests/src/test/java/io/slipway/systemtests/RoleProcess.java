@@ -1,7 +1,9 @@
 package io.slipway.systemtests;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A {@code slipway master} or {@code slipway agent} process with a configuration file and a home; optionally on its own
@@ -69,7 +70,11 @@ final class RoleProcess implements AutoCloseable {
 
     /** Starts the process (again). */
     RoleProcess launch() {
-        List<String> command = List.of(launcher.toString(), role, "--config", file.toString());
+        List<String> command = new ArrayList<>(List.of(launcher.toString(), role, "--config", file.toString()));
+        if (role.equals("master") && Need.ROOT.isMet()) {
+            // Masters have machines of their own. Here they must not lose an election by waiting behind other tests.
+            command.addAll(0, List.of("nice", "-n", "-5"));
+        }
         ProcessBuilder builder = new ProcessBuilder(
                         host.map(machine -> machine.inside(command)).orElse(command))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(out.toFile()))
@@ -198,7 +203,7 @@ final class RoleProcess implements AutoCloseable {
 
     int awaitEnd() {
         try {
-            if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!Await.end(process, LIMIT)) {
                 throw new AssertionError(role + " does not end:\n" + output());
             }
             return process.exitValue();

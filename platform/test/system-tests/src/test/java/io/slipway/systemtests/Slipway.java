@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,6 +31,7 @@ final class Slipway implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
 
     static final Path LAUNCHER = Checkout.path("distribution/target/slipway/bin/slipway");
+    private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
@@ -42,6 +42,7 @@ final class Slipway implements AutoCloseable {
     private String token = "";
     private Map<String, String> login = Map.of();
     private String port;
+    private long agents;
     private Map<String, String> variables = Map.of();
     private List<String> fields = List.of();
 
@@ -74,6 +75,7 @@ final class Slipway implements AutoCloseable {
         Slipway slipway =
                 up(home, Stream.concat(Stream.of("--auth"), Stream.of(options)).toArray(String[]::new));
         slipway.login = Map.of("SLIPWAY_TOKEN", slipway.logIn("admin", AuthSystemTest.passwordIn(slipway)));
+        slipway.awaitAgents();
         slipway.put("/slipway/v1/teams/shop", "{'limits':{'cpus':64,'mem':65536}}");
         return slipway;
     }
@@ -137,15 +139,16 @@ final class Slipway implements AutoCloseable {
         return client;
     }
 
-    /** Starts the process (again) and waits until it is ready. */
+    /** Starts the process (again), and waits until it has printed its summary and its agents are back. */
     void start() {
+        int printed = Files.exists(outputFile()) ? output().length() : 0;
         if (port == null) {
             port = String.valueOf(Ports.free());
         }
         List<String> command = new ArrayList<>(List.of("up", "--home", home.toString(), "--port", port));
         command.addAll(options);
-        process = launch(home.resolveSibling(home.getFileName() + ".out"), command);
-        url = await("up to be ready", Duration.ofSeconds(60), () -> {
+        process = launch(outputFile(), command);
+        url = await("up to be ready", MINUTE, () -> {
             if (!process.isAlive()) {
                 throw new AssertionError("up ended with " + process.exitValue() + ":\n" + output());
             }
@@ -162,6 +165,24 @@ final class Slipway implements AutoCloseable {
                 return null;
             }
         });
+        Await.until("the summary of up", () -> output().indexOf("Started in ", printed) >= 0);
+        agents = output().substring(printed).lines().filter(line -> line.startsWith("  agent  ")).count();
+        if (!options.contains("--auth") || !login.isEmpty()) {
+            awaitAgents();
+        }
+    }
+
+    /** They register in the background. Until then the master knows none of their tasks, and drops a kill. */
+    private void awaitAgents() {
+        Await.until(agents + " agents to register", () -> {
+            HttpResponse<String> answer = get("/mesos/slaves");
+            return answer.statusCode() == 200
+                    && JSON.readTree(answer.body()).path("slaves").valueStream().filter(agent -> agent.path("active").asBoolean()).count() >= agents;
+        });
+    }
+
+    private Path outputFile() {
+        return home.resolveSibling(home.getFileName() + ".out");
     }
 
     private Process launch(Path output, List<String> arguments) {
@@ -203,7 +224,7 @@ final class Slipway implements AutoCloseable {
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
             builder.environment().putAll(environment);
             Process run = builder.start();
-            if (!run.waitFor(Await.scaled(limit).toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!Await.end(run, limit)) {
                 run.destroyForcibly();
                 throw new AssertionError(
                         command + " took longer than " + limit + ":\n" + Files.readString(out) + Files.readString(err));
@@ -244,7 +265,7 @@ final class Slipway implements AutoCloseable {
     /** The output of {@code up}. */
     String output() {
         try {
-            return Files.readString(home.resolveSibling(home.getFileName() + ".out"));
+            return Files.readString(outputFile());
         } catch (IOException e) {
             return "(no output: " + e + ")";
         }
@@ -263,7 +284,7 @@ final class Slipway implements AutoCloseable {
     /** A Cosmos call: POST with the media types of the request and of the response. */
     HttpResponse<String> cosmos(String path, String body, String contentType, String accept) {
         return send(request(path)
-                .timeout(Duration.ofSeconds(60))
+                .timeout(Await.limit(MINUTE))
                 .header("Content-Type", contentType)
                 .header("Accept", accept)
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
@@ -284,7 +305,7 @@ final class Slipway implements AutoCloseable {
 
     private HttpRequest.Builder request(String path, String... headers) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(path.startsWith("http") ? path : url + path))
-                .timeout(Duration.ofSeconds(60));
+                .timeout(Await.limit(MINUTE));
         for (int i = 0; i < headers.length; i += 2) {
             builder.header(headers[i], headers[i + 1]);
         }
@@ -300,7 +321,7 @@ final class Slipway implements AutoCloseable {
     /** Logs in; later requests are sent as this user. Returns the token. */
     String logIn(String uid, String password) {
         String body = "{\"uid\":\"" + uid + "\",\"password\":\"" + password + "\"}";
-        HttpResponse<String> answer = await("logins to be possible", Duration.ofSeconds(60), () -> {
+        HttpResponse<String> answer = await("logins to be possible", MINUTE, () -> {
             HttpResponse<String> attempt = send("POST", "/acs/api/v1/auth/login", body);
             return attempt.statusCode() == 503 ? null : attempt;
         });
@@ -354,8 +375,25 @@ final class Slipway implements AutoCloseable {
         return running;
     }
 
-    /** Waits until an app has {@code count} running tasks. */
+    /** Waits until an app has {@code count} running tasks, and no deployment that would refuse the next change. */
     List<JsonNode> awaitRunning(String app, int count, Duration limit) {
+        return await(app + " to have " + count + " running tasks and no deployment", limit, () -> {
+            List<JsonNode> running = running(app);
+            return running.size() == count && !isDeploying(app) ? running : null;
+        });
+    }
+
+    private boolean isDeploying(String app) {
+        HttpResponse<String> answer = get("/v2/apps/" + app);
+        try {
+            return answer.statusCode() != 200 || !JSON.readTree(answer.body()).at("/app/deployments").isEmpty();
+        } catch (IOException e) {
+            throw new AssertionError(answer.body(), e);
+        }
+    }
+
+    /** Waits until an app has {@code count} running tasks, for a test that holds their deployment open. */
+    List<JsonNode> awaitStarted(String app, int count, Duration limit) {
         return await(app + " to have " + count + " running tasks", limit, () -> {
             List<JsonNode> running = running(app);
             return running.size() == count ? running : null;
@@ -376,7 +414,7 @@ final class Slipway implements AutoCloseable {
 
     private int awaitEnd() {
         try {
-            if (!process.waitFor(60, TimeUnit.SECONDS)) {
+            if (!Await.end(process, MINUTE)) {
                 throw new AssertionError("up does not end:\n" + output());
             }
             return process.exitValue();
@@ -392,7 +430,7 @@ final class Slipway implements AutoCloseable {
             start();
         }
         send("PUT", "/v2/groups?force=true", "{\"id\":\"/\",\"apps\":[],\"groups\":[]}");
-        await("every task to end", Duration.ofSeconds(60), () -> {
+        await("every task to end", MINUTE, () -> {
             JsonNode tasks = json("/v2/tasks").path("tasks");
             return tasks.isEmpty() ? tasks : null;
         });

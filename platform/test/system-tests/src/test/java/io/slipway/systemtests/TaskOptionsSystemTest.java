@@ -66,7 +66,7 @@ class TaskOptionsSystemTest {
                 "web",
                 "'portDefinitions':[{'name':'api'}],'check':{'http':{'portIndex':0},'delaySeconds':0,'intervalSeconds':1},"
                         + "'readinessChecks':[{'portName':'api','intervalSeconds':2,'timeoutSeconds':1,'preserveLastResponse':true}]");
-        JsonNode task = slipway.awaitRunning("web", 1, SOON).get(0);
+        JsonNode task = slipway.awaitStarted("web", 1, SOON).get(0);
         AtomicInteger status = new AtomicInteger(503);
         HttpServer server = HttpServer.create(
                 new InetSocketAddress("127.0.0.1", task.at("/ports/0").asInt()), 0);

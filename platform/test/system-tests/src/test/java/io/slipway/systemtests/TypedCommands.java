@@ -2,13 +2,13 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Runs commands in a shell that has {@code slipway} on its path, as a user types them. */
@@ -45,7 +45,7 @@ record TypedCommands(Path folder, Map<String, String> environment) {
             builder.environment().merge("PATH", Slipway.LAUNCHER.getParent().toString(), (old, bin) -> bin + ":" + old);
             Process shell = builder.start();
             shell.getOutputStream().close();
-            boolean ended = shell.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            boolean ended = Await.end(shell, LIMIT);
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
             String said = Files.readString(output);

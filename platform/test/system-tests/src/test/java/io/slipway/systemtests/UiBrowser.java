@@ -11,8 +11,10 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,7 @@ final class UiBrowser implements AutoCloseable {
     /** A name of this machine to which Chromium sends no fetch metadata, as to a remote host without TLS. */
     static final String PLAIN_HOST = "cluster.test";
 
-    private static final double LIMIT_MS = Double.parseDouble(System.getProperty("slipway.ui.wait", "90000"));
+    private static final Duration LIMIT = Duration.ofMillis(Long.getLong("slipway.ui.wait", 90_000));
     private static final Path PICTURES = Path.of("target/ui");
 
     private final Playwright playwright;
@@ -47,7 +49,7 @@ final class UiBrowser implements AutoCloseable {
                                 "--no-proxy-server",
                                 "--disable-gpu",
                                 "--host-resolver-rules=MAP " + PLAIN_HOST + " 127.0.0.1")));
-        PlaywrightAssertions.setDefaultAssertionTimeout(LIMIT_MS);
+        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.limit(LIMIT).toMillis());
         forget();
     }
 
@@ -60,7 +62,7 @@ final class UiBrowser implements AutoCloseable {
                 .setViewportSize(1280, 800)
                 .setTimezoneId(TIME_ZONE)
                 .setLocale("en-GB"));
-        context.setDefaultTimeout(LIMIT_MS);
+        context.setDefaultTimeout((double) Await.limit(LIMIT).toMillis());
         context.onRequest(request -> {
             if (!request.url().startsWith(url)) {
                 faults.add("a request to another site: " + request.url());

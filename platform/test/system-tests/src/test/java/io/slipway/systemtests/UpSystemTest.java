@@ -71,10 +71,6 @@ class UpSystemTest {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(3));
             List<JsonNode> before = slipway.awaitRunning("sleeper", 3, SOON);
-            Slipway.await(
-                    "the deployment to end",
-                    SOON,
-                    () -> slipway.json("/v2/deployments").isEmpty() ? true : null);
             slipway.send("PUT", "/v2/apps/sleeper", "{\"instances\":4}");
             before = slipway.awaitRunning("sleeper", 4, SOON);
             List<Long> pids =

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Programs that run to their end, and waiting for what they bring about. */
@@ -63,7 +62,7 @@ public final class Commands {
             } catch (IOException e) {
                 // It has ended without reading: its exit code tells.
             }
-            if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+            if (!Await.end(process, limit)) {
                 process.destroyForcibly();
                 throw new AssertionError(String.join(" ", command) + " does not end:\n" + text(out) + text(err));
             }
