@@ -23,6 +23,13 @@ jobs:
       minutes: 350
       java: ${{ matrix.java }}
 
+  lint:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: lint
+      command: .ci/install && .ci/lint --all
+      minutes: 60
+
   coverage:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -13,7 +13,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # Changes count from the last commit that passed, so a failed long test stays due.
+  # Changes count from the last commit that passed, so a file that failed the lint is checked again.
   since:
     runs-on: ubuntu-24.04
     permissions:

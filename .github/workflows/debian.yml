@@ -29,7 +29,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # tests build earlier releases, and the changes choose the long tests
+          fetch-depth: 0 # tests build earlier releases, and the lint checks what has changed
           persist-credentials: false
       - uses: actions/cache@v5
         with:
@@ -50,6 +50,12 @@ jobs:
       - run: ${{ inputs.command }}
         env:
           CI_SINCE: ${{ inputs.since }}
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: times-${{ inputs.name }}
+          path: target/tests/times.txt
+          if-no-files-found: ignore
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
