@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka acknowledges and keeps every record while its nodes are changed, with failures at each step. */
+/** Kafka acknowledges and keeps every record while its nodes are changed, with failures during each plan. */
 @LongTest(
         seconds = 900,
         guards = {"kafka", "services"})
