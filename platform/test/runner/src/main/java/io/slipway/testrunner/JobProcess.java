@@ -100,11 +100,13 @@ final class JobProcess {
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-ea", "-Xmx1g", "-XX:+UseSerialGC"));
+        // Verifying classes takes a quarter of a short process. The programs that system tests start still do it.
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         if (job.part() != Part.SIMULATION) {
             command.add(QUICK_COMPILER);
         }
-        if (job.hasLongTests()) {
-            // The usual limit is too close to what a long test takes beside others.
+        if (job.runsPrograms() || job.hasLongTests()) {
+            // The usual limit is too close to what such a test takes beside others.
             command.add("-Djunit.jupiter.execution.timeout.default=30m");
         }
         Path ownOptions = module.folder().resolve("src/test/java.options");
