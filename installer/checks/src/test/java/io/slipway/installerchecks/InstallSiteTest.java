@@ -11,6 +11,7 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.ShopExample;
 import io.slipway.testing.SystemTest;
+import io.slipway.testing.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ class InstallSiteTest {
         laptop.copy(Release.unpacked(), "/srv/slipway");
         for (String program : List.of("docker-compose", "minio")) {
             laptop.copy(
-                    Path.of(System.getenv("HOME"), ".cache", program, "bin", program)
+                    UserCache.installed(program + "/bin/" + program)
                             .toRealPath(),
                     "/usr/local/bin/" + program);
         }

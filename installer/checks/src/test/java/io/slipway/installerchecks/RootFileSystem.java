@@ -1,6 +1,7 @@
 package io.slipway.installerchecks;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.UserCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -73,8 +74,7 @@ enum RootFileSystem {
     }
 
     private Path cache() {
-        String base = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-        return Path.of(base, "slipway", "host-roots", suite);
+        return UserCache.built("host-roots").resolve(suite);
     }
 
     /** Copies a program from this module's resources to {@code folder}. */

@@ -8,6 +8,7 @@ import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
+import io.slipway.testing.UserCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,7 @@ class ApplySystemTest {
 
     private TypedCommands shell(Slipway user) {
         Map<String, String> environment = new HashMap<>(user.environment());
-        environment.put("PATH", System.getProperty("user.home") + "/.cache/sops/bin:" + System.getenv("PATH"));
+        environment.put("PATH", UserCache.installed("sops/bin") + ":" + System.getenv("PATH"));
         environment.put("SOPS_AGE_KEY_FILE", folder.resolve("work/key.txt").toString());
         environment.put("GIT_COMMIT", "c0ffee");
         return new TypedCommands(folder, environment);

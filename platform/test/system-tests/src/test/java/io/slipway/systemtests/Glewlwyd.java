@@ -8,6 +8,7 @@ import io.slipway.runtime.web.WebClient;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Ports;
+import io.slipway.testing.UserCache;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +26,7 @@ final class Glewlwyd implements AutoCloseable {
     static final String SECRET = "the-secret-of-slipway";
     static final String PASSWORD = "the password of ann";
 
-    private static final Path USR = Path.of(System.getenv("HOME"), ".cache/glewlwyd/usr");
+    private static final Path USR = UserCache.installed("glewlwyd/usr");
     private static final String CONFIGURATION = """
             port=%1$d
             bind_address="127.0.0.1"

@@ -10,6 +10,7 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.Ports;
 import io.slipway.testing.SystemTest;
+import io.slipway.testing.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ class PostgresBucketSystemTest {
     private Process minio(int port) throws IOException {
         Commands.run("sh", "-ec", PREPARE, folder.toString());
         ProcessBuilder builder = new ProcessBuilder(
-                System.getenv("HOME") + "/.cache/minio/bin/minio",
+                UserCache.installed("minio/bin/minio").toString(),
                 "server",
                 "--certs-dir=certs",
                 "--address=127.0.0.1:" + port,

@@ -10,6 +10,7 @@ import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
+import io.slipway.testing.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(Need.PYSPARK)
 class PySparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(15);
-    static final String PYTHON = System.getenv("HOME") + "/.cache/pyspark-4.1.2/bin/python";
+    static final String PYTHON = UserCache.installed("pyspark-4.1.2/bin/python").toString();
 
     /** Other cluster managers, the shells and the Thrift server, with what only they use. */
     private static final String LEFT_OUT = "spark-(kubernetes|yarn|repl|hive-thriftserver)_.*|(kubernetes|vertx)-.*"

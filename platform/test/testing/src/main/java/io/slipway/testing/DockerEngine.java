@@ -103,7 +103,7 @@ public final class DockerEngine implements AutoCloseable {
         if (!current) {
             return "--storage-driver=overlay2";
         }
-        String cache = System.getProperty("user.home") + "/.cache/slipway/current-docker";
+        String cache = UserCache.built("current-docker").toString();
         Commands.attempt(
                         List.of("sh", script("current-docker").toString(), cache), "", Map.of(), Duration.ofMinutes(10))
                 .orFail();

@@ -17,7 +17,7 @@ public final class Minio implements AutoCloseable {
     public Minio(Path folder) throws IOException {
         Files.createDirectories(folder.resolve("data/backups"));
         ProcessBuilder server = new ProcessBuilder(
-                System.getenv("HOME") + "/.cache/minio/bin/minio", "server", "--quiet", "--address", address, "data");
+                UserCache.installed("minio/bin/minio").toString(), "server", "--quiet", "--address", address, "data");
         server.environment().clear();
         server.environment()
                 .putAll(Map.of(

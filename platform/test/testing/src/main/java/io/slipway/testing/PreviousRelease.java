@@ -47,9 +47,7 @@ public record PreviousRelease(String version, String commit) {
     }
 
     private static synchronized Path built(String commit) {
-        String named = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        Path cache = named.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(named);
-        Path releases = cache.toAbsolutePath().resolve("slipway/test-releases");
+        Path releases = UserCache.built("test-releases");
         Path folder = releases.resolve(commit);
         try (FileChannel lock = FileChannel.open(
                 Files.createDirectories(releases).resolve("lock"),

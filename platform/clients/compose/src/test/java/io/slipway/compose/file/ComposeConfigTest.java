@@ -7,6 +7,7 @@ import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.UserCache;
 import io.slipway.yaml.Yaml;
 import io.slipway.yaml.YamlReader;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class ComposeConfigTest {
         List<String> command = new ArrayList<>(List.of("env", "-i"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(
-                System.getenv("HOME") + "/.cache/docker-compose/bin/docker-compose",
+                UserCache.installed("docker-compose/bin/docker-compose").toString(),
                 "--project-directory=" + folder,
                 "config",
                 "--output=" + home.resolve("config")));
