@@ -177,27 +177,18 @@ class ApplySystemTest {
         assertThat(shell.run("rm team/late.yaml; " + APPLY + "--prune")).contains("- app /shop/late", "1 removed");
     }
 
+    /** The cases beyond those of {@link PruneSystemTest}. */
     private static void prunesOnlyItsOwn(TypedCommands shell) {
         String row = shell.run("slipway app log /shop/db").strip();
-        shell.run("mv team/db.yaml .; sed -i /spare/d team/folder.yaml");
-        assertThat(shell.run(APPLY + "--dry-run")).contains("app /shop/db has left the files: --prune removes it");
-        assertThat(shell.run(APPLY + "--prune; slipway secret list"))
-                .contains("1 removed", "no folder has created it")
+        assertThat(shell.run("sed -i /spare/d team/folder.yaml; " + APPLY + "--prune; slipway secret list"))
+                .contains("no folder has created it")
                 .containsPattern("(?m)^shop/spare");
-        shell.run("mv db.yaml team; " + APPLY);
-        shell.await("slipway app log /shop/db", row);
 
         shell.run("sed -i s,/shop/db,/shop/store, team/db.yaml");
         assertThat(shell.run(2, APPLY + "--prune")).contains("/shop/db has left the files, but still writes to");
         shell.run("sed -i s,/shop/store,/shop/db, team/db.yaml; echo 'volumes: {/shop/rows: {}}' >team/rows.yaml");
         shell.run("mv team/db.yaml .; " + APPLY + "--prune --wipe --yes; rm team/rows.yaml; mv db.yaml team; " + APPLY);
         shell.await("slipway app log /shop/db", row);
-
-        shell.run("mv team/db.yaml .");
-        assertThat(shell.run(2, APPLY + "--prune --wipe"))
-                .contains("This deletes the data of", "last backup: none", "--yes");
-        shell.run(APPLY + "--prune --wipe --yes");
-        Await.until("no volume", () -> !shell.run("slipway volume list /shop").contains("/shop/rows"));
 
         shell.run("cp team/folder.yaml head; sed -i /api/d team/folder.yaml");
         assertThat(shell.run(APPLY + "--prune --wipe --yes; mv head team/folder.yaml"))
