@@ -94,6 +94,7 @@ record EarlierHome(
         HttpHandler plans,
         HttpHandler autoscale,
         Teams teams,
+        Admission admission,
         HttpHandler backups)
         implements AutoCloseable {
     private static final String URL = "http://localhost:7070";
@@ -116,9 +117,15 @@ record EarlierHome(
 
     /** @param wrapper returns the log that the components join */
     static EarlierHome lead(Path home, Instant written, UnaryOperator<ReplicatedLog> wrapper) {
+        return lead(RaftLogConfig.single(home.resolve("log")), written, wrapper);
+    }
+
+    /** @param stored has the ids of the cluster and of its only master, and the folder of the log in the home */
+    static EarlierHome lead(RaftLogConfig stored, Instant written, UnaryOperator<ReplicatedLog> wrapper) {
+        Path home = stored.folder().getParent();
         Closers closers = new Closers();
         Clock clock = new Then(written, Clock.system().nanoTime());
-        RaftLog raft = new RaftLog(RaftLogConfig.single(home.resolve("log")));
+        RaftLog raft = new RaftLog(stored);
         raft.keepFormatLevel(loop(closers, "level", clock));
         ReplicatedLog log = wrapper.apply(raft);
         Metrics metrics = closers.add("metrics", new Metrics());
@@ -132,7 +139,7 @@ record EarlierHome(
         Packages packages = packages(home, context(closers, "packages", clock, ids, metrics), log, marathon, master);
         ComponentContext node = context(closers, "node", clock, ids, metrics);
         Secrets secrets = Secrets.start(node, log);
-        Admission.start(node, log);
+        Admission admission = Admission.start(node, log);
         Policies policies = Policies.start(node, log, true, raft::isFounding);
         Teams teams = Teams.start(node, log);
         HttpHandler backups = observers(node, log);
@@ -140,7 +147,7 @@ record EarlierHome(
         Started services = Services.start(node, log, scheduler.view(), scheduler.endpoints(), app -> Instant.MIN);
         HttpHandler autoscale = autoscale(node, log, scheduler, services);
         Leadership leadership = new Leadership(
-                new Leadership.Self("1", URI.create("http://localhost:7070")),
+                new Leadership.Self(stored.self(), URI.create(URL)),
                 node.loop(),
                 log,
                 raft::leader,
@@ -156,7 +163,6 @@ record EarlierHome(
         await(() -> scheduler.api().isLeading());
         // The log's calls to a loop run before its mailbox, so the components on this one have read everything then.
         CompletableFuture.runAsync(() -> {}, node.loop()::execute).join();
-        JobsApi jobsApi = new JobsApi(jobs, metrics, "0.1.0", URL);
         return new EarlierHome(
                 closers,
                 master,
@@ -166,10 +172,11 @@ record EarlierHome(
                 policies,
                 auth,
                 auth.gate(marathon),
-                jobsApi,
+                new JobsApi(jobs, metrics, "0.1.0", URL),
                 services.handler(),
                 autoscale,
                 teams,
+                admission,
                 backups);
     }
 
@@ -246,6 +253,12 @@ record EarlierHome(
                     handler.handle(HttpRequest.get(path)).toCompletableFuture().join();
             return response.status() < 300 ? Json.parse(response.body()) : null;
         });
+    }
+
+    /** The context for further components, at the time when the home was written. */
+    static ComponentContext context(Closers closers, Instant written) {
+        Clock clock = new Then(written, Clock.system().nanoTime());
+        return context(closers, "further", clock, Ids.secure(), closers.add("metrics", new Metrics()));
     }
 
     private static ComponentContext context(Closers closers, String name, Clock clock, Ids ids, Metrics metrics) {

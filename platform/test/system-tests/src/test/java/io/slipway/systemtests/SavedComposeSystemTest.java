@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A Compose group that release 0.2.0 deployed on {@code slipway up}, after a reboot. {@code home.tar.gz} has log,
- * checkpoints and the persistent volume; {@code uploads.tar.gz} has the engine's volume. They are never replaced.
+ * A Compose group that releases deployed on {@code slipway up}, after a reboot. Of 0.2.0, {@code home.tar.gz} has log,
+ * checkpoints and the persistent volume, and {@code uploads.tar.gz} the engine's volume. {@code home-0.3.0.tar.gz} has
+ * both as named volumes. They are never replaced.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
 @LongTest(
@@ -34,12 +35,7 @@ class SavedComposeSystemTest {
                     tar -xzf home.tar.gz -C ~
                     docker run --rm -i -v shop_uploads:/www test-web tar -xz -C /www <uploads.tar.gz
                     """.formatted(SAVED)).orFail();
-            laptop.up("--resources", "cpus:4;mem:4096;disk:20480");
-            servesTheData(laptop);
-
-            laptop.shell("cd ~/project && sed -i s/64m/80m/ compose.yaml && slipway deploy -f . --timeout 2m 2>&1")
-                    .orFail();
-            assertThat(laptop.get("/v2/apps/shop/db")).contains("\"mem\":80");
+            startsAndIsDeployedAgain(laptop);
             assertThat(laptop.shell("slipway volume list /shop").orFail())
                     .contains("named /shop/data", "named /shop/uploads; the engine's volume shop_uploads");
             servesTheData(laptop);
@@ -51,6 +47,29 @@ class SavedComposeSystemTest {
                     .contains("the engine's volume shop_uploads");
             servesTheData(laptop);
         }
+    }
+
+    @Test
+    void namedVolumesKeepTheirDataThroughAStartAndADeployment(@TempDir Path folder) throws IOException {
+        try (Laptop laptop = new Laptop(folder, Laptop.ROOT)) {
+            laptop.shell("cp -r '%s' ~/project && tar -xzf ~/project/home-0.3.0.tar.gz -C ~".formatted(SAVED))
+                    .orFail();
+            startsAndIsDeployedAgain(laptop);
+            assertThat(laptop.shell("slipway volume list /shop").orFail())
+                    .contains(
+                            "named /shop/data; mounted by /shop/db",
+                            "named /shop/uploads; mounted by /shop/reader, /shop/writer");
+            servesTheData(laptop);
+        }
+    }
+
+    private static void startsAndIsDeployedAgain(Laptop laptop) throws IOException {
+        laptop.up("--resources", "cpus:4;mem:4096;disk:20480");
+        servesTheData(laptop);
+
+        laptop.shell("cd ~/project && sed -i s/64m/80m/ compose.yaml && slipway deploy -f . --timeout 2m 2>&1")
+                .orFail();
+        assertThat(laptop.get("/v2/apps/shop/db")).contains("\"mem\":80");
     }
 
     private static void servesTheData(Laptop laptop) {

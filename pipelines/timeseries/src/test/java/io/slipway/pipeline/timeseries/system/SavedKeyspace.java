@@ -11,16 +11,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * All tables and rows of a keyspace that release 0.2.0 wrote, from {@code DESCRIBE} and {@code SELECT JSON}: points,
- * roll-ups of both kinds, a corrected event, the end of a series, a deleted metric, the report of a sink and Flyway's
- * history. The files are never replaced.
+ * All tables and rows of keyspaces that releases wrote, from {@code DESCRIBE} and {@code SELECT JSON}. The files are
+ * never replaced.
+ *
+ * <ul>
+ *   <li>0.2.0 has rows: points, roll-ups of both kinds, a corrected event, the end of a series, a deleted metric, the
+ *       report of a sink and Flyway's history.
+ *   <li>0.3.0 has chunks, with the write time of each cell, because these decide later changes. Its blocks have points,
+ *       summaries, events, roll-ups and the end of a series. Its log adds to them, and replaces and deletes some.
+ * </ul>
  */
 final class SavedKeyspace {
     static final Path FOLDER = Checkout.path("pipelines/timeseries/src/test/resources/saved");
 
     private SavedKeyspace() {}
 
+    /** Loads the one with rows. */
     static void loadAs(String keyspace, Servers servers) throws IOException {
+        load("0.2.0", keyspace, servers);
+    }
+
+    static void load(String release, String keyspace, Servers servers) throws IOException {
         String[] node = servers.cassandra().address().split(":");
         try (CqlSession session = CqlSession.builder()
                 .addContactPoint(new InetSocketAddress(node[0], Integer.parseInt(node[1])))
@@ -30,7 +41,7 @@ final class SavedKeyspace {
                         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofMinutes(1))
                         .build())
                 .build()) {
-            for (String line : Files.readAllLines(FOLDER.resolve("keyspace-0.2.0.cql"))) {
+            for (String line : Files.readAllLines(FOLDER.resolve("keyspace-" + release + ".cql"))) {
                 session.execute(line.replaceFirst("timeseries", keyspace));
             }
         }

@@ -34,14 +34,45 @@ class SavedKeyspaceTest {
                 assertThat(first.http().get("/storage").path("format").asText()).isEqualTo("rows");
             }
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
-            compare(query, answers);
+            compareWithRollUps(query, answers);
 
             ProgramProcess schema =
                     pipeline.with("STORAGE", "convert").start("SchemaProgram").awaitHealthy();
             assertThat(schema.http().get("/storage").path("format").asText()).isEqualTo("chunks");
-            compare(query, answers);
+            compareWithRollUps(query, answers);
             assertThat(query.http().get("/api/v1/sinks").toString()).contains("timeseries-points");
         }
+    }
+
+    @Test
+    void readsBlocksAndLogOfChunksAndCompactsThem(Servers servers, @TempDir Path folder) throws IOException {
+        SavedKeyspace.load("0.3.0", "chunked", servers);
+        JsonNode answers =
+                JSON.readTree(SavedKeyspace.FOLDER.resolve("answers-0.3.0.json").toFile());
+        assertThat(answers).hasSize(21);
+        try (var pipeline = new Pipeline(
+                folder, "chunked", servers.kafka().address(), servers.cassandra().address())) {
+            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+            compare(query, answers);
+
+            ProgramProcess schema = pipeline.with("COMPACT_AFTER_SECONDS", "1")
+                    .with("KEEP_REPLACED_SECONDS", "0")
+                    .start("SchemaProgram")
+                    .awaitHealthy();
+            assertThat(schema.http().get("/storage").path("format").asText()).isEqualTo("chunks");
+            schema.await(
+                    "the log is compacted",
+                    Pipeline.LONG,
+                    () -> schema.http().get("/storage").path("uncompacted").asInt(-1) == 0);
+            compare(query, answers);
+        }
+    }
+
+    private static void compareWithRollUps(ProgramProcess query, JsonNode answers) throws IOException {
+        compare(query, answers);
+        JsonNode overRollUps =
+                query.http().get("/api/v1/query?query=sum_over_time(meter%5B7d%5D)&time=2025-01-03T00:00:00Z");
+        assertThat(overRollUps.at("/data/result/0/value/1").asText()).isEqualTo("5");
     }
 
     private static void compare(ProgramProcess query, JsonNode answers) throws IOException {
@@ -53,9 +84,6 @@ class SavedKeyspaceTest {
                         .isEqualTo(parsed(answer.getValue().asText()));
             }
         }
-        JsonNode overRollUps =
-                query.http().get("/api/v1/query?query=sum_over_time(meter%5B7d%5D)&time=2025-01-03T00:00:00Z");
-        assertThat(overRollUps.at("/data/result/0/value/1").asText()).isEqualTo("5");
     }
 
     private static Object parsed(String body) throws IOException {
