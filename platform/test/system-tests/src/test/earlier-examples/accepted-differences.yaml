@@ -3,22 +3,8 @@
 #   cli       with which command: that of the earlier release (old), or the present one (new)
 #   examples  a pattern for them
 #   facts     patterns for the lines that EarlierExamplesSystemTest prints; one that matches nothing fails the test
+# Additions to the catalogue of packages, and changes of its prose, need no entry.
 
-- from: [0.1.0, 0.2.0]
-  cli: [old, new]
-  examples: package describe
-  facts: ['out: Versions ', 'out/releaseVersion', '^\+ out: backup\.ca ', '^\+ out: metrics\.enabled ', '/v2AppMustacheTemplate ']
-  reason: The packages have new releases, with more options and labels.
-- from: [0.1.0, 0.2.0]
-  cli: [old, new]
-  examples: package describe
-  facts: ['^\+ out: security\.login ', 'out: Cassandra .* without authentication']
-  reason: The new releases of these packages can require a login, and their descriptions say so.
-- from: [0.1.0, 0.2.0]
-  cli: [old, new]
-  examples: package describe
-  facts: ['^\+ out: service\.account-token ']
-  reason: The list of options has a new one, for clusters with logins but without TLS.
 - from: [0.1.0, 0.2.0]
   cli: [new]
   examples: secret create kafka/tls/\S+ .*--replace
@@ -51,16 +37,6 @@
   facts: ['in-use|refused|still needs it']
   reason: A script without --yes deletes a secret in use, as in 0.1.0.
 
-- from: [0.1.0]
-  cli: [old, new]
-  examples: package (search|describe)
-  facts: ['out: (jenkins|spark|kafka-connect|monitoring|postgresql|registry|node\.disk|backup\.credentials) ', '/(description|postInstallNotes) ']
-  reason: There are more packages, and newer releases with other descriptions.
-- from: [0.1.0, 0.2.0]
-  cli: [old, new]
-  examples: package search
-  facts: ['^\+ out: spark-connect ']
-  reason: The package is new.
 - from: [0.1.0, 0.2.0]
   cli: [old, new]
   examples: health --json

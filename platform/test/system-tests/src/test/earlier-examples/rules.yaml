@@ -12,14 +12,15 @@ additional:
 
 placeholders:
   'http://(127\.0\.0\.1|10\.0\.0\.5):7070|https://master\.example:7070': $SLIPWAY_URL
-  '\bnode-\d\b|(?<=node log |--subject |--name )10\.0\.0\.\d+': 127.0.0.1
-  '97c1|3f6c09a1|3f2a9c\.\.\.|nightly-202606010030|2026-01-31T12:00:00\.000Z|shop_cart\.instance-5e5c\.\.\.': $(cat id)
+  '\bnode-\d\b|(?<=node log |--subject |--name |cache --node )10\.0\.0\.\d+': 127.0.0.1
+  '97c1|3f6c09a1|3f2a9c\.\.\.|nightly-202606010030|2026-01-31T12:00:00\.000Z|(?<=--to )2026-06-01T14:02|shop_cart\.instance-5e5c\.\.\.': $(cat id)
   '(/tmp|/backup|/etc/prometheus|target|~(/[\w.-]+)*)/': ./
   '(/etc/slipway/)?(?<= |/)master\.conf': ../master.conf
   ' agent\.conf': ' ../agent.conf'
   'pwgen 20 1|openssl rand -hex 24': cat password.txt
   '2c9d61c2-S0': $(api GET /mesos/slaves | field id | head -n 1)
   '(?<=group remove /shop|/shop/db db\.tar\.gz)': ' --yes'
+  '(?<=secret get |secret restart )(shop/(jenkins/admin-password|deploy-token)|bank/\w+/password)': shop/db-password
   '/shop/search index': /shop/cart web
   '(?<=pod \w{1,9} )/shop/web': /shop/cart
 
@@ -29,20 +30,22 @@ leftOut:
   - reason: builds Slipway, or starts or restores a cluster
     examples: ['^slipway (up|demo|test|dist|agent|restore|master --config)\b']
   - reason: needs further machines
-    examples: ['^slipway (install|master (add|remove)|volume move)\b']
+    examples: ['^slipway (install|master (add|remove)|volume move)\b|bank --(pool secure|exclusive)']
   - reason: needs Kafka, Cassandra, PostgreSQL, Spark, Jenkins, edge or Prometheus
     examples:
       - 'slipway (service (?!list)|spark|pipeline|ci|edge)\b|/service/timeseries|shop\.localhost|--lag|--query|--requests|error-rate'
       - 'package (install|update|uninstall) (?!hello)|app \w+ /?(kafka|cassandra|registry|edge|wiremock)|shop/db --stderr|psql'
-      - 'volume \w+ /kafka|postgresql/|shop/db/users'
+      - 'volume \w+ /kafka|postgresql/|shop/db/users|scale timeseries'
   - reason: needs a container engine
-    examples: ['slipway image|compose\.yaml|app log /shop/api']
+    examples: ['slipway image|compose\.yaml|app log /shop/api|--var image="?\$|app image|--from-engine']
   - reason: downloads programs
     examples: ['slipway bundle|package (lock|new (?!hello))|--assets|packages/K/|repo remove (data|Universe)']
+  - reason: needs sops
+    examples: ['--age ']
   - reason: names a server or a folder outside the test
-    examples: ['(https?|s3)://|file:///|[ >]/(etc|var|srv|mnt)/|auth sso|backup (schedule|run|list|verify|fetch)']
+    examples: ['(https?|s3)://|file:///|[ >]/(etc|var|srv|mnt)/|auth sso|backup (schedule|run|list|verify|fetch)|volume (snapshots|recover|password)']
   - reason: needs TLS, or the machine's DNS and network rules
-    examples: ['node token|--fingerprint|--public-key|dig |slipway vip']
+    examples: ['node token|--fingerprint|--public-key|dig |slipway vip|slipway network (?!status)']
   - reason: needs a person, or runs until it is stopped
     examples: ['auth (login|logout)|slipway open(?!.*--print)|port-forward|--follow| log .*-f\b|(app|pod) exec (?!.* -- )|secret create \S+$|user (add (?!.*stdin)|passwd)']
   - reason: waits for minutes
@@ -52,20 +55,20 @@ leftOut:
   - reason: would remove the only agent
     examples: ['node remove|--gone']
   - reason: needs volumes of removed apps or of several instances
-    examples: ['ORPHAN|volume \w+ /(search|shop/old-db|shop/uploads)']
+    examples: ['ORPHAN|volume \w+ /(search|shop/old-db|shop/uploads|shop/files)']
   - reason: needs a receiver of alerts
     examples: ['alert (test|add ops|add alive)']
 
-reading: '^slipway ((\w+ ){1,2}(list|show|status|log|tasks|files|diff|history|runs|search|describe|get|check|whoami|report$(?<=policy report))\b|status|top|health|events|open|capacity|version|completion|audit)'
-waiting: '--wait|slipway (deploy(?!ment)|(app|pod) rollback|release (wait|abort|retry)|volume (backup|restore)|package uninstall|team remove)(?!.*--dry-run)'
+reading: '^slipway ((\w+ ){1,2}(list|show|status|log|tasks|files|diff|history|runs|search|describe|get|check|whoami|report$(?<=policy report))\b|status|top|health|events|open|capacity|version|completion|audit|validate)'
+waiting: '--wait|slipway (deploy(?!ment)|apply|preview remove|(app|pod|group) rollback|release (wait|abort|retry)|volume (backup|restore)|package uninstall|team remove)(?!.*--dry-run)'
 
 # These start tasks. Only the long tests run more than one example of each such command.
-slow: 'slipway (deploy |(app|pod|group|release|job|team) \w+)'
+slow: 'slipway (deploy |apply |export |(app|pod|group|release|job|team) \w+)'
 
 # Each scene begins without apps, pods and jobs, and with the files of start_over in shell.sh.
 # A step with 'until' is repeated until it succeeds.
 scenes:
-  - examples: '^slipway (version|completion|config check|master|health|package (search|describe)|backup|service list)'
+  - examples: '^slipway (version|completion|config check|master|health|package (search|describe)|backup|service list|network status)'
     before: [until slipway health --units | grep slipway-agent && slipway health]
   - examples: '^slipway (status|top|events|open|capacity|audit|node (list( --json)?$|show|log))'
     before: [app /shop/cart]
@@ -85,6 +88,22 @@ scenes:
   - { examples: deployment cancel, before: *greedy, settled: deployed }
   - { examples: '(app|group|job) add|curl .* -d ', before: [] }
   - { examples: '^curl', before: [app /sleeper] }
+  - { examples: slipway validate, before: [files_to_validate] }
+  - { examples: 'apply cluster/ --dry-run', before: [folders], exitCode: 6 }
+  - examples: 'apply cluster/ --plan'
+    before: [folders, 'slipway apply cluster --dry-run --save-plan reviewed.plan; test $? = 6']
+  - examples: 'apply store .*--plan'
+    before:
+      - folders && sed -i 's/3600/${version}/' store/web.yaml && slipway apply store --var env=staging --var version=1
+      - slipway apply store --var env=staging --var version=2 --dry-run --save-plan reviewed.plan; test $? = 6
+  - examples: apply exported
+    before: [folders, &staging slipway apply store --var env=staging --var version=1, slipway export exported --path /shop/staging]
+  - { examples: 'slipway (folder|export)', before: [folders, rm -r cluster, *staging] }
+  - { examples: 'slipway apply (?!.*--preview)', before: [folders], effect: slipway folder list }
+  - { examples: slipway apply, before: [folders], effect: slipway preview list; no_previews }
+  - { examples: preview list, before: [folders, &preview slipway apply store --var env=pr-7 --preview] }
+  - { examples: preview remove, before: [folders, *preview], effect: slipway preview list }
+  - { examples: 'app (history|rollback) /hello', before: [app /hello, app /hello second] }
   - { examples: 'app \w+ /hello', before: [app /hello, until has_written app /hello] }
   - { examples: 'app \w+ /db', before: [app /db, until has_written app /db], effect: tar tzf data.tar.gz }
   - { examples: 'app show cart', before: [app /cart] }
@@ -92,7 +111,7 @@ scenes:
   - { examples: app resume, before: [app /shop/cart, slipway app stop /shop/cart] }
   - examples: app autoscale
     before: [app /shop/cart, slipway app autoscale /shop/cart --min 1 --max 2 --cpu 90]
-  - examples: 'app (history|rollback)'
+  - examples: '(app|group) (history|rollback)'
     before: ['app /shop/cart | field version | head -n 1 >id', app /shop/cart second]
   - examples: 'app (log|files|cp|exec) /'
     before: [app /shop/cart, until has_written app /shop/cart, 'api GET /v2/tasks | field id >id']
@@ -134,7 +153,7 @@ scenes:
   - { examples: cluster add, before: [], effect: slipway cluster list --json }
   - { examples: slipway cluster, before: [slipway cluster add prod $SLIPWAY_URL], effect: slipway cluster list --json }
   - { examples: user add, before: [], effect: slipway auth user list --json }
-  - examples: slipway auth
+  - examples: 'slipway auth (?!.*--for ci:)'
     before: [accounts ann ci prometheus, slipway auth user grant ann developer /team, token]
     effect: slipway auth user list --json
   - { examples: alert add, before: [], effect: slipway alert list --json }
@@ -150,10 +169,12 @@ scenes:
   - examples: volume restore
     before: [app_with_volume /shop/db, until deployed, slipway volume backup /shop/db db.tar.gz --live]
     settled: &healthy slipway app list | grep '1/1 *1/1' && deployed
-  - examples: slipway volume
+  - examples: 'slipway volume (?!rename)'
     before: [app_with_volume /shop/db, until deployed]
     settled: *healthy
+  - { examples: volume rename, before: [app_with_volume /shop/db, until deployed], settled: *healthy }
   - { examples: team create, before: [accounts ann bob eve, no_teams], effect: slipway team list --json }
+  - { examples: '--for ci:', before: [no_teams, slipway team create shop --account deploy] }
   - examples: slipway team
     before:
       - no_teams

@@ -77,6 +77,8 @@ start_over() {
   app_json /shop/cart second >cart.json
   job_json >report.json
   printf 'id: /hello\ncmd: sleep 3600\n' >hello.yaml
+  printf 'id: /hello\ncmd: exit 1\n' >broken.yaml
+  app_json /shop/cart second | tee cart.yaml >web.yaml
   printf '{"id":"/shop","apps":[%s]}' "$(app_json /shop/cart second)" >shop.json
   echo '{"mem":48}' >changes.json
   echo version=3 >staging.env
@@ -84,6 +86,35 @@ start_over() {
   echo 'a long password' >password.txt
   for file in key.pem nodes.pem nodes.key ca.pem token.txt alertmanager.yml cart.jar; do echo text >$file; done
   for file in hook.txt new-hook.txt ping.txt; do echo "$SLIPWAY_URL/ping" >$file; done
+}
+
+no_previews() {
+  slipway preview remove /shop/pr-7 --yes
+}
+
+# Writes the folders cluster, store and deploy, which the cluster does not know. Their apps have no instances.
+folders() {
+  no_previews || return
+  for known in '/ cluster' '/shop/staging store'; do
+    api DELETE "/slipway/v1/folders/${known#* }?path=${known% *}" || true
+  done
+  mkdir cluster store
+  echo 'folder: {name: cluster}' >cluster/folder.yaml
+  echo '{id: /lab/web, cmd: sleep 3600, instances: 0}' >cluster/web.yaml
+  cat >store/folder.yaml <<'END'
+folder: {name: store, path: "/shop/${env}", preview: {expires: 3d, cpus: 1, mem: 1Gi, max: 10}}
+END
+  cat >store/web.yaml <<'END'
+{id: "/shop/${env}/web", cmd: sleep 3600, instances: 0}
+END
+  cp -r store deploy
+}
+
+files_to_validate() {
+  mkdir services
+  cp cart.json services
+  cp cart.json store.yaml
+  printf 'cluster-name: prod\nmasters: [10.0.0.1]\nagents: [10.0.0.11]\n' >cluster.yaml
 }
 
 deployed() {

@@ -206,10 +206,22 @@ final class ClusterLife {
     void beforeFinalize(Path archive) {
         Commands.Outcome again = installer.run("upgrade", archive.toString());
         assertThat(again.exitCode()).as(again.said()).isZero();
-        assertThat(again.said()).contains("wrote the backup " + installer.state("backups"), "slipway install finalize");
+        assertThat(again.said()).contains("wrote the backup " + installer.state("backups"));
+        assertThat(again.said().contains("slipway install finalize"))
+                .as("asks to finalize only if there is a new format level: %s", again.said())
+                .isEqualTo(PreviousRelease.LAST.hasLowerFormatLevel());
     }
 
     void afterFinalize() {
+        assertThat(installer.run("finalize").orFail()).contains("Nothing to finalize");
+        if (PreviousRelease.LAST.hasLowerFormatLevel()) {
+            refusesToGoBack();
+        }
+        assertThat(installer.state("release")).content().contains(Release.version());
+        afterUpgrade();
+    }
+
+    private void refusesToGoBack() {
         String process = site.host("m1").root("systemctl show -P MainPID slipway-master");
         for (Commands.Outcome refused : List.of(
                 installer.run("rollback"),
@@ -219,8 +231,6 @@ final class ClusterLife {
         }
         assertThat(site.host("m1").root("systemctl show -P MainPID slipway-master"))
                 .isEqualTo(process);
-        assertThat(installer.state("release")).content().contains(Release.version());
-        afterUpgrade();
     }
 
     /** A killed check leaves a program behind, which has to be removed as well. */

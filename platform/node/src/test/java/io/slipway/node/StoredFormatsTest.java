@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever is added to the records of the log declares a format level that no release has used yet. */
 class StoredFormatsTest {
     /** The highest level of the last release. The list is only replaced when this number rises. */
-    private static final int RELEASED = 2;
+    private static final int RELEASED = 3;
 
     private static final Path LIST = Path.of("src/test/resources/stored-types.txt");
     private static final List<Class<?>> CORES = new ClassFileImporter()

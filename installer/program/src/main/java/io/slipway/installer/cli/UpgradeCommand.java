@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
-            "  slipway install upgrade slipway-0.3.0.tar.gz    an archive built with './slipway dist'",
+            "  slipway install upgrade slipway-0.4.0.tar.gz    an archive built with './slipway dist'",
             "  slipway install upgrade                         the release of this installer"
         })
 final class UpgradeCommand extends ReleaseCommand {

@@ -48,7 +48,7 @@ class CommandRulesTest {
         return find(words).map(spec -> spec.optionsMap().keySet()).orElse(Set.of());
     }
 
-    /** The list was taken from the command references of ba52d426 and 4e1e1cf1. */
+    /** The list was taken from the command references of ba52d426, 4e1e1cf1 and 9603ca026. */
     @Test
     void everyReleasedCommandAndOptionExists() throws IOException {
         List<String> released =

@@ -39,7 +39,7 @@ class ClientCompatibilityTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"6ad21c4", "ba52d426", "4e1e1cf1"})
+    @ValueSource(strings = {"6ad21c4", "ba52d426", "4e1e1cf1", "9603ca026"})
     void keepsThePublicClassesOfRelease(String commit) throws IOException {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getFilters().getIncludes().add(new JavadocLikePackageFilter("io.slipway.client", false));

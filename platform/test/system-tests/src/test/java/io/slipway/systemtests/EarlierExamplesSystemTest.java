@@ -41,6 +41,16 @@ class EarlierExamplesSystemTest {
 
     @Test
     @LongTest(
+            seconds = 240,
+            guards = {"cli", "client"})
+    void thoseOfTheSecondVersion() throws Exception {
+        assertUnchangedSince(
+                PreviousRelease.V0_2,
+                ExampleRules.read("rules.yaml", ExampleRules.class).quickChoice());
+    }
+
+    @Test
+    @LongTest(
             seconds = 400,
             guards = {"cli", "jobs", "marathon-api"})
     void thoseOfTheFirstVersion() throws Exception {

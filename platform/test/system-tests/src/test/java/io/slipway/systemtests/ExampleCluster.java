@@ -127,7 +127,8 @@ final class ExampleCluster implements AutoCloseable {
         Facts facts = new Facts(
                 List.of(folder, release),
                 shell.run(example.command()),
-                rules.waiting().matcher(example.text()).find());
+                rules.waiting().matcher(example.text()).find(),
+                Catalogue.isShownBy(example.text()));
         if (!reads) {
             settle(shell, example.scene());
             facts.add("apps", api.json("/v2/apps?embed=apps.counts").path("apps"));

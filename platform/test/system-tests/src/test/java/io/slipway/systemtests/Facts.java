@@ -44,6 +44,7 @@ final class Facts {
 
     private final List<Path> folders;
     private final Commands.Outcome outcome;
+    private final boolean catalogue;
     private final Set<String> lines = new TreeSet<>();
     private final Map<String, Set<String>> values = new TreeMap<>();
 
@@ -52,10 +53,16 @@ final class Facts {
      * @param waited whether standard error has progress, and so does not count
      */
     Facts(List<Path> folders, Commands.Outcome outcome, boolean waited) {
+        this(folders, outcome, waited, false);
+    }
+
+    /** @param catalogue whether the output shows the {@link Catalogue} */
+    Facts(List<Path> folders, Commands.Outcome outcome, boolean waited, boolean catalogue) {
         this.folders = folders;
         this.outcome = outcome;
+        this.catalogue = catalogue;
         lines.add("exit: " + outcome.exitCode());
-        add("out", outcome.out());
+        add("out", catalogue && !isJson(outcome.out()) ? Catalogue.withoutProse(outcome.out()) : outcome.out());
         if (!waited) {
             add("err", outcome.err());
         }
@@ -73,7 +80,7 @@ final class Facts {
         if (isJson(output)) {
             try (MappingIterator<JsonNode> all =
                     Slipway.JSON.readValues(Slipway.JSON.createParser(output), JsonNode.class)) {
-                all.forEachRemaining(json -> add(source, json));
+                all.forEachRemaining(json -> add(source, catalogue ? Catalogue.withoutProse(json) : json));
             } catch (IOException e) {
                 throw new AssertionError(output, e);
             }
@@ -120,6 +127,7 @@ final class Facts {
         List<String> all = new ArrayList<>();
         compare("", lines, later.lines, all);
         values.forEach((path, own) -> compare(path + IS, own, later.values.getOrDefault(path, Set.of()), all));
+        all.removeIf(difference -> catalogue && Catalogue.isAddition(difference));
         return all;
     }
 

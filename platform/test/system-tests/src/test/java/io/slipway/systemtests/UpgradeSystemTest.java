@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three masters and an agent go from a real build of the previous release to this one, back, and forward for good. */
+/**
+ * Three masters and an agent go from a real build of an earlier release to this one, back, and forward again. Finalizing
+ * then ends the way back, unless both releases have the same format level.
+ */
 @Needs(Need.HISTORY)
 @SystemTest(seconds = 120)
 class UpgradeSystemTest {
@@ -43,19 +46,26 @@ class UpgradeSystemTest {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // the first run builds the previous release
     void rollbackWorksUntilTheUpgradeIsFinalized() {
-        upgradeFrom(PreviousRelease.LAST, 2);
+        upgradeFrom(PreviousRelease.LAST);
+    }
+
+    @Test
+    @LongTest(seconds = 120, guards = "replication")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void anUpgradeFromFormatLevelTwoCanGoBackUntilItIsFinalized() {
+        upgradeFrom(PreviousRelease.V0_2);
     }
 
     @Test
     @LongTest(seconds = 120, guards = "replication")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void anUpgradeMaySkipAReleaseAndStillGoBack() {
-        upgradeFrom(PreviousRelease.V0_1, 1);
+        upgradeFrom(PreviousRelease.V0_1);
     }
 
-    private void upgradeFrom(PreviousRelease earlier, int formatLevel) {
+    private void upgradeFrom(PreviousRelease earlier) {
         release = earlier;
-        level = formatLevel;
+        level = release.formatLevel();
         previous = release.unpacked().resolve("bin/slipway");
         try (MasterFleet started = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"))) {
             fleet = started;
@@ -72,7 +82,11 @@ class UpgradeSystemTest {
             takesASnapshotAndABackup();
             failsOverToThePreviousReleaseAndRollsBack();
             upgradesAllAndFinalizes();
-            previousReleaseRefusesTheFinalizedLog();
+            if (release.hasLowerFormatLevel()) {
+                previousReleaseRefusesTheFinalizedLog();
+            } else {
+                previousReleaseStillLeads();
+            }
         }
         upFinalizesAnOlderHomeAfterABackup();
     }
@@ -81,6 +95,11 @@ class UpgradeSystemTest {
         restart(fleet.master(0), Slipway.LAUNCHER);
         makeFirstMasterLead();
         writesAndHasLostNothing("mixed");
+        if (!release.hasLowerFormatLevel()) {
+            restart(fleet.agent("a1"), Slipway.LAUNCHER);
+            assertThat(fleet.run("master", "list").err()).doesNotContain("finalize");
+            return;
+        }
         awaitRefusal("runs " + release.version() + ", the leader");
         restart(fleet.agent("a1"), Slipway.LAUNCHER);
         awaitRefusal("reads up to format level " + level);
@@ -135,10 +154,12 @@ class UpgradeSystemTest {
     private void upgradesAllAndFinalizes() {
         Stream.of(fleet.master(2), fleet.master(1), fleet.agent("a1")).forEach(node -> restart(node, Slipway.LAUNCHER));
         fleet.master(0).terminate();
-        Slipway.await(
-                "the refusal",
-                SOON,
-                () -> finalizeUpgrade().matches(".*master 'm1' at \\S+ does not answer.*") ? true : null);
+        if (release.hasLowerFormatLevel()) {
+            Slipway.await(
+                    "the refusal",
+                    SOON,
+                    () -> finalizeUpgrade().matches(".*master 'm1' at \\S+ does not answer.*") ? true : null);
+        }
         assertThat(leader().json(FORMAT).path("level").asInt()).isEqualTo(level);
         fleet.master(0).from(Slipway.LAUNCHER).start();
         Slipway.await(
@@ -157,14 +178,24 @@ class UpgradeSystemTest {
         assertThat(leader().json(FORMAT).path("finalized").asBoolean()).isTrue();
     }
 
+    private void previousReleaseStillLeads() {
+        restart(fleet.master(0), previous);
+        makeFirstMasterLead();
+        writesAndHasLostNothing("finalized");
+    }
+
     private void upFinalizesAnOlderHomeAfterABackup() {
         Path home = folder.resolve("up");
         Commands.run(previous.toString(), "restore", folder.resolve("backup").toString(), "--home", home.toString());
         try (Slipway up = Slipway.up(home)) {
             assertThat(up.json(FORMAT).path("finalized").asBoolean()).isTrue();
             assertThat(up.json("/v2/groups/written").path("apps")).hasSize(2);
-            assertThat(home.resolve("backups/format-level-" + level + ".backup"))
-                    .isNotEmptyFile();
+            Path backup = home.resolve("backups/format-level-" + level + ".backup");
+            if (release.hasLowerFormatLevel()) {
+                assertThat(backup).isNotEmptyFile();
+            } else {
+                assertThat(backup).doesNotExist();
+            }
         }
     }
 

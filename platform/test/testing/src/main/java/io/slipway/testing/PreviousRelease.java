@@ -21,8 +21,11 @@ public record PreviousRelease(String version, String commit) {
     /** The last release that writes format level 2. */
     public static final PreviousRelease V0_2 = new PreviousRelease("0.2.0", "4e1e1cf134d5316f91ffa6c3191528d132f4cd16");
 
+    /** The first release that writes format level 3. */
+    public static final PreviousRelease V0_3 = new PreviousRelease("0.3.0", "9603ca026e1efa9640492e3e5832f7f58ce11675");
+
     /** The newest release. */
-    public static final PreviousRelease LAST = V0_2;
+    public static final PreviousRelease LAST = V0_3;
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(20);
     private static final String BUILD = """
@@ -44,6 +47,24 @@ public record PreviousRelease(String version, String commit) {
     /** Returns the folder with {@code bin/slipway}. */
     public Path unpacked() {
         return built(commit).resolve("slipway-" + version);
+    }
+
+    /** Returns the highest format level of the log that it reads. The first release has no file with it. */
+    public int formatLevel() {
+        return equals(V0_1) ? 1 : levelIn(unpacked().resolve("format-level"));
+    }
+
+    /** Returns whether this checkout has a higher format level, so that finalizing an upgrade ends the way back. */
+    public boolean hasLowerFormatLevel() {
+        return formatLevel() < levelIn(Checkout.path("distribution/format-level"));
+    }
+
+    private static int levelIn(Path file) {
+        try {
+            return Integer.parseInt(Files.readString(file).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static synchronized Path built(String commit) {
