@@ -40,8 +40,8 @@ leftOut:
     examples: ['slipway image|compose\.yaml|app log /shop/api|--var image="?\$|app image|--from-engine']
   - reason: downloads programs
     examples: ['slipway bundle|package (lock|new (?!hello))|--assets|packages/K/|repo remove (data|Universe)']
-  - reason: needs sops
-    examples: ['--age ']
+  - reason: needs sops, or the installer's program
+    examples: ['--age |validate .*cluster\.yaml']
   - reason: names a server or a folder outside the test
     examples: ['(https?|s3)://|file:///|[ >]/(etc|var|srv|mnt)/|auth sso|backup (schedule|run|list|verify|fetch)|volume (snapshots|recover|password)']
   - reason: needs TLS, or the machine's DNS and network rules
@@ -88,13 +88,13 @@ scenes:
   - { examples: deployment cancel, before: *greedy, settled: deployed }
   - { examples: '(app|group|job) add|curl .* -d ', before: [] }
   - { examples: '^curl', before: [app /sleeper] }
-  - { examples: slipway validate, before: [files_to_validate] }
+  - { examples: slipway validate, before: [cp cart.json store.yaml] }
   - { examples: 'apply cluster/ --dry-run', before: [folders], exitCode: 6 }
   - examples: 'apply cluster/ --plan'
     before: [folders, 'slipway apply cluster --dry-run --save-plan reviewed.plan; test $? = 6']
   - examples: 'apply store .*--plan'
     before:
-      - folders && sed -i 's/3600/${version}/' store/web.yaml && slipway apply store --var env=staging --var version=1
+      - folders && sed -i 's/sleep 3600/"sleep ${version}"/' store/web.yaml && slipway apply store --var env=staging --var version=1
       - slipway apply store --var env=staging --var version=2 --dry-run --save-plan reviewed.plan; test $? = 6
   - examples: apply exported
     before: [folders, &staging slipway apply store --var env=staging --var version=1, slipway export exported --path /shop/staging]
@@ -126,6 +126,7 @@ scenes:
   - { examples: release wait, before: &holding [app /shop/cart, until deployed, held_release], settled: *held, exitCode: 5 }
   - { examples: slipway release, before: *holding, settled: *held }
   - { examples: '--until-hold', before: [app /shop/cart, until deployed], settled: *held }
+  - { examples: broken\.yaml, before: [app /hello] }
   - { examples: 'slipway (app (?!log hello)|group|deploy )', before: [app /shop/cart] }
   - { examples: pod add, before: [pod_json /shop/cart >cart.json] }
   - examples: 'pod (history|rollback)'

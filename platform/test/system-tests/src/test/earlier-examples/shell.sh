@@ -110,13 +110,6 @@ END
   cp -r store deploy
 }
 
-files_to_validate() {
-  mkdir services
-  cp cart.json services
-  cp cart.json store.yaml
-  printf 'cluster-name: prod\nmasters: [10.0.0.1]\nagents: [10.0.0.11]\n' >cluster.yaml
-}
-
 deployed() {
   ! api GET /v2/deployments | grep -q id
 }
