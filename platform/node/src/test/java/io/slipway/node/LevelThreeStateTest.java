@@ -62,8 +62,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code encrypted-3.backup} of the same cluster. They are never replaced.
  *
  * <p>The agent joined with a reusable token, and teams are closed. The teams {@code snapshot} and {@code records} were
- * created before and after the snapshot. Each has an owner, a pool, the powers of level 3, an applied folder, a preview,
- * a named volume with backups, an app that has ended, and a share. Two more teams were removed.
+ * created before and after the snapshot. Each has an owner, a pool, the powers of level 3, an applied folder, a
+ * preview, a named volume with backups, an app that has ended, and a share. Two more teams were removed.
  */
 class LevelThreeStateTest {
     private static final Instant WRITTEN = Instant.parse("2027-01-03T13:18:02Z");

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A location of backups that release 0.3.0 wrote on {@code slipway up}, with their key. It has the cluster, and restic's
- * repository with two backups of the volume of {@code /shop/db}. The archive is never replaced.
+ * A location of backups that release 0.3.0 wrote on {@code slipway up}, with their key. It has the cluster, and
+ * restic's repository with two backups of the volume of {@code /shop/db}. The archive is never replaced.
  */
 @Needs({Need.RESTIC, Need.LINUX})
 @SystemTest(seconds = 50, defaultPorts = true)

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three masters and an agent go from a real build of an earlier release to this one, back, and forward again. Finalizing
- * then ends the way back, unless both releases have the same format level.
+ * Three masters and an agent go from a real build of an earlier release to this one, back, and forward again.
+ * Finalizing then ends the way back, unless both releases have the same format level.
  */
 @Needs(Need.HISTORY)
 @SystemTest(seconds = 120)
