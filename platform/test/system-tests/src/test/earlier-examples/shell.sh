@@ -77,7 +77,7 @@ start_over() {
   app_json /shop/cart second >cart.json
   job_json >report.json
   printf 'id: /hello\ncmd: sleep 3600\n' >hello.yaml
-  printf 'id: /hello\ncmd: exit 1\n' >broken.yaml
+  printf 'id: /hello\ncmd: exit 1\nrelease: {autoRollback: true}\n' >broken.yaml
   app_json /shop/cart second | tee cart.yaml >web.yaml
   printf '{"id":"/shop","apps":[%s]}' "$(app_json /shop/cart second)" >shop.json
   echo '{"mem":48}' >changes.json
