@@ -36,33 +36,10 @@
             <groupId>io.slipway</groupId>
             <artifactId>slipway-node</artifactId>
         </dependency>
-        <!-- The installer has a folder of its own beside the platform's class path. -->
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>slipway-installer</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <!-- For the tests of users, who take it from the bundled repository and Testcontainers from their own. -->
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>slipway-testcontainers</artifactId>
-            <scope>provided</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>org.testcontainers</groupId>
-                    <artifactId>testcontainers</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
         <!-- Programs that tasks run: they go into the bundled repository, not onto the platform's class path. -->
         <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>package-discovery</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-framework</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -77,52 +54,7 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>package-jenkins</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-jenkins-controller</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-edge</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-registry</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-spark</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-spark-manager</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
             <artifactId>pipeline-timeseries</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>pipeline-batch</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-postgresql</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>package-kafka-connect</artifactId>
             <scope>provided</scope>
         </dependency>
     </dependencies>
@@ -169,20 +101,6 @@
                             <includeScope>runtime</includeScope>
                             <includeArtifactIds>${slipway.client.jars}</includeArtifactIds>
                             <outputDirectory>${slipway.layout}/lib/client</outputDirectory>
-                            <overWriteReleases>true</overWriteReleases>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>lib-installer</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>copy-dependencies</goal>
-                        </goals>
-                        <configuration>
-                            <includeArtifactIds>${slipway.installer.jars}</includeArtifactIds>
-                            <!-- Another Jackson, of the validator of schemas. -->
-                            <excludeGroupIds>tools.jackson.dataformat</excludeGroupIds>
-                            <outputDirectory>${slipway.layout}/lib/installer</outputDirectory>
                             <overWriteReleases>true</overWriteReleases>
                         </configuration>
                     </execution>
@@ -346,6 +264,109 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- What the demo does not need. The first build of a checkout leaves it out: see the launcher. -->
+            <id>rest</id>
+            <activation>
+                <property>
+                    <name>!slipway.first</name>
+                </property>
+            </activation>
+            <dependencies>
+                <!-- The installer has a folder of its own beside the platform's class path. -->
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>slipway-installer</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <!-- For the tests of users, who take it from the bundled repository and Testcontainers from their own. -->
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>slipway-testcontainers</artifactId>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>org.testcontainers</groupId>
+                            <artifactId>testcontainers</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-framework</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-jenkins</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-jenkins-controller</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-edge</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-registry</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-spark</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-spark-manager</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>pipeline-batch</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-postgresql</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>package-kafka-connect</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>lib-installer</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>copy-dependencies</goal>
+                                </goals>
+                                <configuration>
+                                    <includeArtifactIds>${slipway.installer.jars}</includeArtifactIds>
+                                    <!-- Another Jackson, of the validator of schemas. -->
+                                    <excludeGroupIds>tools.jackson.dataformat</excludeGroupIds>
+                                    <outputDirectory>${slipway.layout}/lib/installer</outputDirectory>
+                                    <overWriteReleases>true</overWriteReleases>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- What `./slipway dist` adds: the list of what a release is made of. -->
             <id>release</id>

@@ -186,12 +186,6 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
-        <!-- Not part of the node: the rules look at it. -->
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>slipway-installer</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
@@ -213,4 +207,24 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <profiles>
+        <profile>
+            <!-- The first build of a checkout leaves the installer out. -->
+            <id>rest</id>
+            <activation>
+                <property>
+                    <name>!slipway.first</name>
+                </property>
+            </activation>
+            <dependencies>
+                <!-- Not part of the node: the rules look at it. -->
+                <dependency>
+                    <groupId>io.slipway</groupId>
+                    <artifactId>slipway-installer</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -267,7 +267,7 @@ final class ClassPaths {
     }
 
     private Path requireBundled(Coordinate coordinate) {
-        return maven.bundled(coordinate)
+        return maven.bundled(coordinate, job.meter(), job.cancellation())
                 .orElseThrow(() -> new ArtifactException(
                         Code.NOT_FOUND,
                         coordinate + " is not part of this distribution; files of group " + Coordinate.OWN_GROUP

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class ClassPathFetchTest {
@@ -92,6 +94,51 @@ class ClassPathFetchTest {
                 .isInstanceOfSatisfying(
                         ArtifactException.class, e -> assertThat(e.code()).isEqualTo(code))
                 .hasMessageContaining(text);
+    }
+
+    /** Makes the distribution that of a checkout, whose launcher runs {@code script} in its folder. */
+    private void unbuilt(String script) throws IOException {
+        new MavenFolder(folder.resolve("later")).jar("io.slipway:package-late:0.1.0", "", "");
+        Files.writeString(Files.createDirectories(folder.resolve("unbuilt")).resolve("sources.tar"), "");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("bin")).resolve("slipway"),
+                "cd \"${0%/*}/..\"; echo \"$1\" >>calls\n" + script);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"io.slipway:package-late:0.1.0", "org.example:plugin:1.0"})
+    void buildsAProgramOfACheckoutOnFirstUse(String root) throws IOException {
+        new MavenFolder(folder.resolve("remote"))
+                .jar("org.example:plugin:1.0", dependency("io.slipway:package-late:0.1.0", "compile"), "")
+                .serve(server);
+        unbuilt("""
+                echo '  module 10/66'
+                until [ -d seen ]; do sleep 0.05; done
+                cp -R later/. bundled; rm -r unbuilt
+                """);
+        fetch(fetcher, "mvn:io.slipway:package-app:0.1.0", null);
+        assertThat(folder.resolve("calls")).doesNotExist();
+
+        FetchListener listener = progress -> {
+            if (progress.current().equals("the rest of Slipway (building, module 10/66)")) {
+                folder.resolve("seen").toFile().mkdir();
+            }
+        };
+        FetchItem item = new FetchItem("mvn:" + root, false, true, false, "lib", null);
+        fetcher.fetch(new FetchRequest(List.of(item), sandbox, null), listener, new Cancellation());
+
+        assertThat(jars()).contains("package-late-0.1.0.jar");
+        assertFails(Code.NOT_FOUND, "not part of this distribution", () -> lock("mvn:io.slipway:unknown:0.1.0"));
+        assertThat(folder.resolve("calls")).hasContent("build");
+    }
+
+    @Test
+    void reportsWhyTheBuildOnFirstUseFailsAndTriesItAgain() throws IOException {
+        unbuilt("echo '[ERROR] no network' >&2; exit 1");
+        assertFails(Code.UNRESOLVED, "has failed: no network", () -> lock("mvn:io.slipway:package-late:0.1.0"));
+
+        unbuilt("cp -R later/. bundled; rm -r unbuilt");
+        assertThat(lock("mvn:io.slipway:package-late:0.1.0").entries()).hasSize(1);
     }
 
     private LockFile lock(String uri) {

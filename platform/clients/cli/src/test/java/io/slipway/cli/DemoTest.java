@@ -37,6 +37,7 @@ class DemoTest {
             door, List.of("/kafka", "/k3", "/cassandra", "/timeseries/sink", "/timeseries/query", "/demo-source"));
     private final List<String> done = cluster.done;
     private int looks;
+    private volatile boolean builds;
     private int stored = 5;
     private int mostPoints = 1_000;
     private int unchecked = 2;
@@ -67,8 +68,10 @@ class DemoTest {
     /** Kafka starts after a few requests. Both services report their content at their second port. */
     private Json service(Json app) {
         boolean starts = app.get("id").text("").equals("/kafka") && ++looks <= 3;
+        String fetching = "fetching" + (builds ? " the rest of Slipway (building, module 50/66)" : "");
         Json task = starts
-                ? Json.parse("{\"id\":\"t\",\"state\":\"TASK_STAGING\",\"statusMessage\":\"fetching: 3 of 46 files\"}")
+                ? Json.parse("{\"id\":\"t\",\"state\":\"TASK_STAGING\"}")
+                        .with("statusMessage", fetching + ": 3 of 46 files")
                 : Json.parse("{\"id\":\"t\",\"state\":\"TASK_RUNNING\",\"host\":\"127.0.0.1\",\"ports\":[1,"
                         + port(node) + "]}");
         return app.with("instances", 1)
@@ -160,6 +163,12 @@ class DemoTest {
         List<String> args = new ArrayList<>(List.of("demo", "--home", home.toString()));
         args.addAll(List.of(more));
         return CommandRun.of(door, args.toArray(String[]::new));
+    }
+
+    @Test
+    void saysThatAProgramIsBeingBuilt() {
+        builds = true;
+        assertThat(demo().err()).contains("\nkafka: building the rest of Slipway\n");
     }
 
     @Test

@@ -20,7 +20,8 @@ record Distribution(Path folder) {
     Distribution {
         if (!Files.isRegularFile(folder.resolve("bin/slipway"))) {
             throw new IllegalArgumentException(folder.toAbsolutePath() + " has no bin/slipway."
-                    + " Name the folder of an unpacked release, or distribution/target/slipway of a checkout.");
+                    + " Name the folder of an unpacked release, or distribution/target/slipway of a checkout."
+                    + " './slipway build' creates that.");
         }
     }
 

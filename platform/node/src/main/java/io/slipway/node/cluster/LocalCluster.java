@@ -134,8 +134,8 @@ public final class LocalCluster implements Node {
                         OverloadLimits.DEFAULT,
                         settings.prometheusUrl(),
                         MasterKeys.HISTORY_MEGABYTES,
-                        Optional.of(DnsSettings.ofUp(settings.host())),
-                        VipSettings.UP,
+                        Optional.of(DnsSettings.ofUp(settings.host(), TrainingRun.ACTIVE)),
+                        TrainingRun.ACTIVE ? VipSettings.TRIAL : VipSettings.UP,
                         new PagePorts(server, MasterKeys.FIRST_PAGE_PORT)),
                 home,
                 onFailure);

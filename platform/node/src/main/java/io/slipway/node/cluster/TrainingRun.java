@@ -24,6 +24,12 @@ public final class TrainingRun {
     /** The option with which the launcher starts a training run. */
     public static final String OPTION = "--class-data-trial";
 
+    /**
+     * Whether this process belongs to a training run. That may start just before the user's own cluster, and must leave
+     * it what the first cluster on a machine gets.
+     */
+    static final boolean ACTIVE = System.getenv("SLIPWAY_TRIAL") != null;
+
     /** An app that does nothing. */
     static final String APP = "{\"id\":\"/trial\",\"cmd\":\"sleep 600\",\"cpus\":0.01,\"mem\":16,\"healthChecks\":[]}";
 

@@ -31,11 +31,11 @@ public final class DnsSettings {
         return on ? Optional.of(config) : Optional.empty();
     }
 
-    /** Those of {@code slipway up}. */
-    public static DnsConfig ofUp(String host) {
+    /** Those of {@code slipway up}. @param anyPort whether to leave the usual port to another cluster */
+    public static DnsConfig ofUp(String host, boolean anyPort) {
         return new DnsConfig(
                 List.of(isEveryAddress(host) ? LOOPBACK : host),
-                UP_PORT,
+                anyPort ? 0 : UP_PORT,
                 List.of(),
                 List.of(),
                 DnsConfig.Rebinding.LOCAL,

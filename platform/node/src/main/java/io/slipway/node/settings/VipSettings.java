@@ -19,6 +19,9 @@ public record VipSettings(NodeVips.Mode mode, List<String> networks, boolean alo
     /** Those of {@code slipway up}, which leaves the firewall of a laptop alone. */
     public static final VipSettings UP = new VipSettings(NodeVips.Mode.PROXY, ANY, true);
 
+    /** Those of a training run, which has no virtual IPs and so claims no addresses. */
+    public static final VipSettings TRIAL = new VipSettings(NodeVips.Mode.PROXY, ANY, false);
+
     /** Copies the list. */
     public VipSettings {
         networks = List.copyOf(networks);

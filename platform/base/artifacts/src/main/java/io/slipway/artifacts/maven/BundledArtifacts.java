@@ -1,6 +1,8 @@
 package io.slipway.artifacts.maven;
 
 import io.slipway.artifacts.transfer.ArtifactException;
+import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.artifacts.transfer.TransferMeter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,18 +25,31 @@ import org.jspecify.annotations.Nullable;
  * <p>Their version is a minimum: a distribution serves its own files for the coordinates of earlier releases, which
  * installed apps still name.
  */
-final class BundledArtifacts implements WorkspaceReader, RemoteRepositoryFilter {
+final class BundledArtifacts implements RemoteRepositoryFilter {
     private final @Nullable Path folder;
+    private final @Nullable LaterBuild later;
     private final WorkspaceRepository identity = new WorkspaceRepository("bundled");
 
     BundledArtifacts(@Nullable Path folder) {
         this.folder = folder;
+        this.later = folder == null ? null : new LaterBuild(folder);
     }
 
-    Optional<Path> find(Coordinate coordinate) {
-        if (folder == null || !coordinate.own()) {
+    /** In a checkout, this waits for the build of a program that is used for the first time. */
+    Optional<Path> find(Coordinate coordinate, TransferMeter meter, Cancellation cancellation) {
+        if (folder == null || later == null || !coordinate.own()) {
             return Optional.empty();
         }
+        boolean due = later.due(); // before the look, because somebody's build may end in between
+        Optional<Path> found = find(folder, coordinate);
+        if (found.isPresent() || !due) {
+            return found;
+        }
+        later.await(coordinate, meter, cancellation);
+        return find(folder, coordinate);
+    }
+
+    private static Optional<Path> find(Path folder, Coordinate coordinate) {
         Path artifact = folder.resolve(coordinate.group().replace('.', '/')).resolve(coordinate.artifact());
         if (!Files.isDirectory(artifact)) {
             return Optional.empty();
@@ -54,19 +69,26 @@ final class BundledArtifacts implements WorkspaceReader, RemoteRepositoryFilter 
         }
     }
 
-    @Override
-    public WorkspaceRepository getRepository() {
-        return identity;
-    }
+    /** These artefacts for the resolver, during one fetch. */
+    WorkspaceReader reader(TransferMeter meter, Cancellation cancellation) {
+        return new WorkspaceReader() {
+            @Override
+            public WorkspaceRepository getRepository() {
+                return identity;
+            }
 
-    @Override
-    public @Nullable File findArtifact(Artifact artifact) {
-        return find(ResolverCoordinates.of(artifact)).map(Path::toFile).orElse(null);
-    }
+            @Override
+            public @Nullable File findArtifact(Artifact artifact) {
+                return find(ResolverCoordinates.of(artifact), meter, cancellation)
+                        .map(Path::toFile)
+                        .orElse(null);
+            }
 
-    @Override
-    public List<String> findVersions(Artifact artifact) {
-        return List.of();
+            @Override
+            public List<String> findVersions(Artifact artifact) {
+                return List.of();
+            }
+        };
     }
 
     @Override

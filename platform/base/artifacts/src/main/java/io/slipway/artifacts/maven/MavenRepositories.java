@@ -70,9 +70,9 @@ public final class MavenRepositories implements AutoCloseable {
         return config.bundled();
     }
 
-    /** A file of the distribution. */
-    public Optional<Path> bundled(Coordinate coordinate) {
-        return bundled.find(coordinate);
+    /** A file of the distribution. A checkout builds it first, if it has not yet. */
+    public Optional<Path> bundled(Coordinate coordinate, TransferMeter meter, Cancellation cancellation) {
+        return bundled.find(coordinate, meter, cancellation);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class MavenRepositories implements AutoCloseable {
         }
         try {
             DependencyNode tree = to.system()
-                    .collectDependencies(session(to, new MeterListener(meter, false, cancellation)), collect)
+                    .collectDependencies(session(to, meter, false, cancellation), collect)
                     .getRoot();
             PreorderNodeListGenerator nodes = new PreorderNodeListGenerator();
             tree.accept(
@@ -129,7 +129,7 @@ public final class MavenRepositories implements AutoCloseable {
         ArtifactRequest request = new ArtifactRequest(ResolverCoordinates.of(coordinate), to.repositories(), null);
         try {
             return to.system()
-                    .resolveArtifact(session(to, new MeterListener(meter, sizeKnown, cancellation)), request)
+                    .resolveArtifact(session(to, meter, sizeKnown, cancellation), request)
                     .getArtifact()
                     .getFile()
                     .toPath();
@@ -184,9 +184,11 @@ public final class MavenRepositories implements AutoCloseable {
                 : both;
     }
 
-    private static DefaultRepositorySystemSession session(Connected to, MeterListener listener) {
+    private DefaultRepositorySystemSession session(
+            Connected to, TransferMeter meter, boolean sizeKnown, Cancellation cancellation) {
         DefaultRepositorySystemSession session = new DefaultRepositorySystemSession(to.session());
-        session.setTransferListener(listener);
+        session.setTransferListener(new MeterListener(meter, sizeKnown, cancellation));
+        session.setWorkspaceReader(bundled.reader(meter, cancellation));
         return session;
     }
 
@@ -206,7 +208,6 @@ public final class MavenRepositories implements AutoCloseable {
         session.setLocalRepositoryManager(system.newLocalRepositoryManager(
                 session, new LocalRepository(config.localRepository().toFile())));
         session.setCache(new DefaultRepositoryCache());
-        session.setWorkspaceReader(bundled);
         session.setIgnoreArtifactDescriptorRepositories(true);
         // POMs have profiles for the Java version and the operating system; without these properties a POM would be
         // invalid, and its dependencies silently missing.

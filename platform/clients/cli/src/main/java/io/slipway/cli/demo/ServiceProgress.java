@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  */
 record ServiceProgress(SlipwayClient client, boolean figures) {
     private static final Pattern FETCHING = Pattern.compile("fetching( Java [0-9]+)?.*: ([0-9]+ of .*)");
+    private static final Pattern BUILDING = Pattern.compile("fetching the rest of Slipway \\(building(.*)\\):.*");
 
     /** @param pending the service's apps that do not serve yet */
     String of(List<App> pending) {
@@ -33,6 +34,10 @@ record ServiceProgress(SlipwayClient client, boolean figures) {
 
     private String starting(List<Task> tasks) {
         for (Task task : tasks) {
+            Matcher building = BUILDING.matcher(task.message());
+            if (!task.running() && building.matches()) {
+                return "building the rest of Slipway" + (figures ? building.group(1) : "");
+            }
             Matcher fetching = FETCHING.matcher(task.message());
             if (!task.running() && fetching.matches()) {
                 return "downloading" + Objects.toString(fetching.group(1), "")
