@@ -99,7 +99,7 @@ class ClassPathFetchTest {
     /** Makes the distribution that of a checkout, whose launcher runs {@code script} in its folder. */
     private void unbuilt(String script) throws IOException {
         new MavenFolder(folder.resolve("later")).jar("io.slipway:package-late:0.1.0", "", "");
-        Files.writeString(Files.createDirectories(folder.resolve("unbuilt")).resolve("sources.tar"), "");
+        Files.writeString(Files.createDirectories(folder.resolve("unbuilt")).resolve("sum"), "");
         Files.writeString(
                 Files.createDirectories(folder.resolve("bin")).resolve("slipway"),
                 "cd \"${0%/*}/..\"; echo \"$1\" >>calls\n" + script);

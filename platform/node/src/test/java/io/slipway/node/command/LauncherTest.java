@@ -171,6 +171,18 @@ class LauncherTest {
         assertThat(run(jdk.toString(), "status").orFail()).contains("SharedArchiveFile");
     }
 
+    @Test
+    void makesClassDataAfterTheDemo() throws IOException {
+        Path jdk = jdk("jdk", "17");
+        checkout();
+
+        run(jdk.toString(), "demo --slowly").orFail();
+
+        assertThat(jdk.resolve("during-demo")).isEmptyFile();
+        Await.until("class data", () -> Files.exists(jdk.resolve("trials")));
+        run(jdk.toString(), "class-data").orFail();
+    }
+
     /** Its build copies the file {@code platform/code}, and notes in {@code builds} that it has run. */
     private void checkout() throws IOException {
         launcher = script("source/slipway", Files.readString(launcher));
@@ -199,8 +211,9 @@ class LauncherTest {
     /** A path without flock. */
     private String toolsOfMacOs() throws IOException {
         Path tools = Files.createDirectory(folder.resolve("tools"));
-        String names = "sh cat cksum cp date find grep head ln mkdir mv nice ps readlink rm sleep sort tail tar tee tr";
-        Commands.run("sh", "-c", "for name in " + names + "; do ln -s \"$(command -v $name)\" \"$0\"; done", tools + "");
+        String names = "sh cat cksum cp date find grep head ln mkdir mv nice ps readlink rm sleep sort tail tee tr";
+        String link = "for name in $1; do ln -s \"$(command -v $name)\" \"$0\"; done";
+        Commands.run("sh", "-c", link, tools.toString(), names);
         return tools.toString();
     }
 
@@ -250,6 +263,7 @@ class LauncherTest {
         for word; do
           case $word in
             -version) : >"$home/asked"; echo "    java.home = $home"; echo "    java.version = $version"; exit ;;
+            --slowly) sh "$home/../source/slipway" up; sleep 0.5; cat "$home/trials" >"$home/during-demo" ;;
             -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*)
               eval "echo \\${$#}" >>"$home/trials"
               while [ -f "$home/hold" ]; do sleep 0.1; done

@@ -24,18 +24,18 @@ final class LaterBuild {
     private static final String PROGRESS = "  module ";
 
     private final Path launcher;
-    private final Path sources;
+    private final Path mark;
     private @Nullable Run latest;
 
     /** @param repository that of the distribution */
     LaterBuild(Path repository) {
         launcher = repository.resolveSibling("bin/slipway");
-        sources = repository.resolveSibling("unbuilt/sources.tar");
+        mark = repository.resolveSibling("unbuilt/sum");
     }
 
     /** Whether the repository still lacks programs. That of a release never does. */
     boolean due() {
-        return Files.exists(sources);
+        return Files.exists(mark);
     }
 
     /**
@@ -94,7 +94,7 @@ final class LaterBuild {
         private void note(String line) {
             if (line.startsWith(PROGRESS)) {
                 progress = ", " + line.strip();
-            } else if (!line.startsWith("Building ") && !line.startsWith("Waiting ")) {
+            } else if (!line.matches("Building .*|Waiting .*|slipway: the build failed:")) {
                 errors.add(line.replace("[ERROR]", "").strip());
             }
         }
