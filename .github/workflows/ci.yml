@@ -38,7 +38,7 @@ jobs:
       minutes: 90
       since: ${{ needs.since.outputs.commit }}
 
-  # README's test command, which includes the demo, with only a JDK and without root.
+  # README's test command and the demo's test, with only a JDK and without root.
   laptop:
     strategy:
       fail-fast: false
@@ -62,6 +62,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: env -u CI ./slipway test # tests that need root are skipped here
+      - run: env -u CI ./slipway test --test PipelineSystemTest
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
