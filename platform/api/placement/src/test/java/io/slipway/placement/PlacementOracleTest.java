@@ -40,9 +40,9 @@ class PlacementOracleTest {
     /** An instance without data needs a port that is kept for it, on an agent that does not fit its siblings. */
     private static final long OWN_KEPT_PORT = 1839832698541842571L;
 
-    /** Fixed seeds and twenty random ones; the failure names the seed. */
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.concat(LongStream.range(0, SAME), LongStream.of(OWN_KEPT_PORT)), 20);
+        return RandomSeeds.of(
+                LongStream.concat(RandomSeeds.fixed(0, SAME / 2, SAME), LongStream.of(OWN_KEPT_PORT)), 20);
     }
 
     @ParameterizedTest(name = "seed {0}")

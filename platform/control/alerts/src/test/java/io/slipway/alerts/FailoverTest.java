@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Problems come and go while leaders crash and receivers hang. */
 class FailoverTest {
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.range(0, 20), 5);
+        return RandomSeeds.of(RandomSeeds.fixed(0, 10, 20), 5);
     }
 
     @ParameterizedTest

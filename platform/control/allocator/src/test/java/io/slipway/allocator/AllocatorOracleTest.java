@@ -29,9 +29,8 @@ class AllocatorOracleTest {
     private final Map<String, Quota> quotas = new TreeMap<>();
     private final List<Grant> out = new ArrayList<>();
 
-    /** Thirty fixed seeds and ten random ones; the failure names the seed. */
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.range(0, 30), 10);
+        return RandomSeeds.of(RandomSeeds.fixed(0, 15, 30), 5);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -1,14 +1,16 @@
 package io.slipway.rules;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.PackageMatchers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -162,6 +165,9 @@ class DependencyRulesTest {
 
     private static JavaClasses classes;
 
+    /** For each package, the packages that it uses, with one place that does. */
+    private static Map<String, Map<String, Dependency>> uses;
+
     @BeforeAll
     static void read() throws IOException {
         List<Path> folders = Pattern.compile("<module>(?!platform/test/)([^<]+)")
@@ -170,7 +176,30 @@ class DependencyRulesTest {
                 .map(module -> Checkout.path(module.group(1) + "/target/classes/io/slipway"))
                 .filter(Files::isDirectory)
                 .toList();
+        // The rules need only the names of other classes.
+        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
         classes = new ClassFileImporter().importPaths(folders);
+        uses = new TreeMap<>();
+        for (JavaClass origin : classes) {
+            Map<String, Dependency> used = uses.computeIfAbsent(origin.getPackageName(), any -> new TreeMap<>());
+            origin.getDirectDependenciesFromSelf()
+                    .forEach(use -> used.putIfAbsent(use.getTargetClass().getPackageName(), use));
+        }
+    }
+
+    /** Describes where packages use others. ArchUnit's own rules would match patterns against each single use. */
+    private static List<String> uses(Predicate<String> origins, Predicate<String> targets) {
+        assertThat(uses.keySet()).as("the packages that a rule is for").anyMatch(origins);
+        return uses.keySet().stream()
+                .filter(origins)
+                .flatMap(origin -> uses.get(origin).entrySet().stream())
+                .filter(use -> targets.test(use.getKey()))
+                .map(use -> use.getValue().getDescription())
+                .toList();
+    }
+
+    private static Predicate<String> in(String... patterns) {
+        return PackageMatchers.of(patterns);
     }
 
     @Test
@@ -179,13 +208,9 @@ class DependencyRulesTest {
             String[] permitted = Stream.concat(Stream.of(module), allowed.stream())
                     .map(name -> "io.slipway." + name + "..")
                     .toArray(String[]::new);
-            noClasses()
-                    .that()
-                    .resideInAPackage(permitted[0])
-                    .should()
-                    .dependOnClassesThat(resideInAPackage("io.slipway..").and(resideOutsideOfPackages(permitted)))
-                    .because(module + " may import only " + allowed)
-                    .check(classes);
+            assertThat(uses(in(permitted[0]), in("io.slipway..").and(not(in(permitted)))))
+                    .as("%s may import only %s", module, allowed)
+                    .isEmpty();
         });
     }
 
@@ -237,14 +262,9 @@ class DependencyRulesTest {
     @Test
     void theInstallerUsesOnlyTheCommandFrameworkOfTheCommandLine() {
         String[] framework = {"io.slipway.cli.command..", "io.slipway.cli.terminal.."};
-        noClasses()
-                .that()
-                .resideInAPackage("io.slipway.installer..")
-                .or()
-                .resideInAnyPackage(framework)
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.slipway.cli..").and(resideOutsideOfPackages(framework)))
-                .check(classes);
+        Predicate<String> commands = in("io.slipway.cli..").and(not(in(framework)));
+        assertThat(uses(in("io.slipway.installer..").or(in(framework)), commands))
+                .isEmpty();
     }
 
     @Test
@@ -299,15 +319,8 @@ class DependencyRulesTest {
 
     @Test
     void theSchedulerDoesNotDependOnItsRoutes() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.slipway.scheduler..")
-                .and()
-                .resideOutsideOfPackage("io.slipway.scheduler.http..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.slipway.scheduler.http..")
-                .check(classes);
+        Predicate<String> routes = in("io.slipway.scheduler.http..");
+        assertThat(uses(in("io.slipway.scheduler..").and(not(routes)), routes)).isEmpty();
     }
 
     @Test
@@ -328,12 +341,13 @@ class DependencyRulesTest {
     }
 
     private static void onlyFrom(String members, String callers) {
+        Predicate<String> isMember = Pattern.compile(members).asMatchPredicate();
         noClasses()
                 .that()
                 .haveNameNotMatching(".*\\.(" + callers + ")(\\$.*)?")
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe(
-                        members, access -> access.getTarget().getFullName().matches(members)))
+                        members, access -> isMember.test(access.getTarget().getFullName())))
                 .because("docs/develop/changes.md names the shared mechanism")
                 .check(classes);
     }
@@ -398,14 +412,9 @@ class DependencyRulesTest {
     }
 
     private static void onlyIn(String library, String... homes) {
-        noClasses()
-                .that()
-                .resideOutsideOfPackages(homes)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(library)
-                .because(library + " lives in " + String.join(", ", homes))
-                .check(classes);
+        assertThat(uses(not(in(homes)), in(library)))
+                .as("%s lives in %s", library, String.join(", ", homes))
+                .isEmpty();
     }
 
     private static Map.Entry<String, Set<String>> may(String module, String allowed) {

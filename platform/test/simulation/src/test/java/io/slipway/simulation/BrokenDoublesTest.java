@@ -30,6 +30,7 @@ class BrokenDoublesTest {
     void detectsBugsOfTheLog(Flaw flaw, String message) {
         List<String> detected = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS && detected.stream().noneMatch(one -> one.contains(message)); seed++) {
+            System.out.println("TRY " + flaw + " " + seed);
             try {
                 if (flaw == Flaw.ACKNOWLEDGES_UNFLUSHED) {
                     losePowerAfterWrites(new World(seed, new Masters.Plan(3, true, flaw)));

@@ -12,9 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The other features go on while masters are restored, former ones come back, and clocks jump. */
 class CombinedDisastersTest {
     static LongStream seeds() {
-        return Boolean.getBoolean("slipway.long") || RandomSeeds.isOneRequested()
-                ? RandomSeeds.of(LongStream.rangeClosed(1, 30), 3)
-                : LongStream.rangeClosed(1, 2);
+        return RandomSeeds.of(RandomSeeds.fixed(1, 1, 30), RandomSeeds.isLong() ? 3 : 0);
     }
 
     @ParameterizedTest

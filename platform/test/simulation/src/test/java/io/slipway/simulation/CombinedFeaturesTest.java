@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Features that pass their own tests must also work together. */
 class CombinedFeaturesTest {
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.rangeClosed(265, Boolean.getBoolean("slipway.long") ? 364 : 266), 3);
+        return RandomSeeds.of(RandomSeeds.fixed(265, 1, 100), RandomSeeds.isLong() ? 3 : 2);
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class CombinedFeaturesTest {
     }
 
     static LongStream crowdedSeeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("slipway.long") ? 10 : 1);
+        return RandomSeeds.fixed(1, 1, 10);
     }
 
     @ParameterizedTest

@@ -17,9 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Data disappears only by a command that named it, or with its node, and then that is reported. */
 class CombinedVolumesTest {
     static LongStream seeds() {
-        return Boolean.getBoolean("slipway.long") || RandomSeeds.isOneRequested()
-                ? RandomSeeds.of(LongStream.rangeClosed(1, 30), 3)
-                : LongStream.rangeClosed(2, 3);
+        return RandomSeeds.of(RandomSeeds.fixed(2, 1, 30), RandomSeeds.isLong() ? 3 : 0);
     }
 
     @ParameterizedTest

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FleetTest {
     private static final int AGENTS = Integer.getInteger("slipway.simulation.agents", 1_000);
 
-    /** Two fixed seeds, one with three masters and one with five, or the requested one. */
+    /** An odd seed has three masters, an even one five. */
     static LongStream seeds() {
-        return !RandomSeeds.isOneRequested() ? LongStream.of(1, 2) : Seeds.all();
+        return RandomSeeds.isOneRequested() ? Seeds.all() : RandomSeeds.fixed(1, 1, 2);
     }
 
     @ParameterizedTest

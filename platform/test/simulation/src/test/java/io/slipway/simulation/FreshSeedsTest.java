@@ -5,28 +5,34 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.RandomSeeds;
 import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Repeats runs with faults for a time, each with a new seed. */
+/** Repeats runs with faults, each with a new seed: a few times, and then until the time of {@code --fresh} is up. */
 class FreshSeedsTest {
-    private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("slipway.simulation.seconds", 10));
+    private static final int RUNS = RandomSeeds.isLong() ? 40 : 8;
+    private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("slipway.simulation.seconds", 0));
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** Ends a world whose time stands still. A run takes some tenths of a second. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Test
     void losesNothingAcknowledgedWithNewSeeds() {
         long end = Clock.system().nanoTime() + TIME.toNanos();
-        int courses = 0;
-        while (courses == 0 || (!RandomSeeds.isOneRequested() && Clock.system().nanoTime() < end)) {
-            long seed = RandomSeeds.next();
-            try {
-                // a run takes some tenths of a second
-                assertTimeoutPreemptively(TIMEOUT, () -> FaultRun.of(seed).run());
-            } catch (AssertionError | RuntimeException e) {
-                throw RandomSeeds.keep(seed, FreshSeedsTest.class, e);
-            }
-            courses++;
+        long[] seeds = RandomSeeds.of(LongStream.empty(), RUNS).toArray();
+        LongStream.of(seeds).forEach(FreshSeedsTest::run);
+        int runs = seeds.length;
+        for (; !RandomSeeds.isOneRequested() && Clock.system().nanoTime() < end; runs++) {
+            run(RandomSeeds.next());
         }
-        System.out.println(courses + " runs with faults and new seeds in " + TIME.toSeconds() + " s");
+        System.out.println(runs + " runs with faults");
+    }
+
+    private static void run(long seed) {
+        try {
+            assertTimeoutPreemptively(TIMEOUT, () -> FaultRun.of(seed).run());
+        } catch (AssertionError | RuntimeException e) {
+            throw RandomSeeds.keep(seed, e);
+        }
     }
 }

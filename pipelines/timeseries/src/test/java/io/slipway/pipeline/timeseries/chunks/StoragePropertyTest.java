@@ -57,7 +57,7 @@ class StoragePropertyTest {
     private int compared;
 
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.range(0, Boolean.getBoolean("slipway.long") ? 500 : 20), 4);
+        return RandomSeeds.of(RandomSeeds.fixed(0, 10, 500), 4);
     }
 
     @ParameterizedTest

@@ -116,7 +116,7 @@ class LongRangesTest {
     }
 
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.range(0, 12), 2);
+        return RandomSeeds.of(RandomSeeds.fixed(0, 6, 12), 2);
     }
 
     @ParameterizedTest

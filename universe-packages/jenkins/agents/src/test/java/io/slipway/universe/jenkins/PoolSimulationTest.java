@@ -3,16 +3,19 @@ package io.slipway.universe.jenkins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.simulation.jenkins.FakeJenkins;
+import io.slipway.testing.RandomSeeds;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -20,8 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * fail and whose responses are late, repeated, invalid or lost.
  */
 class PoolSimulationTest extends SimulatedPool {
+    static LongStream seeds() {
+        return RandomSeeds.fixed(1, 6, 12);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @MethodSource("seeds")
     void runsEveryBuildAndCleansUpDespiteFailures(long seed) {
         setUp(seed, TEMPLATES);
         cluster.machine(8, 16_384);

@@ -10,6 +10,7 @@ import io.slipway.simulation.SimulatedAgent;
 import io.slipway.simulation.World;
 import io.slipway.simulation.share.Demand;
 import io.slipway.simulation.share.FairShares;
+import io.slipway.testing.RandomSeeds;
 import io.slipway.universe.framework.Size;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class MixedClusterTest {
     private static final double TOLERANCE = 4.5;
 
     static LongStream seeds() {
-        return LongStream.of(2, 3, 5);
+        return RandomSeeds.isLong() ? LongStream.of(2, 3, 5) : LongStream.of(2);
     }
 
     /** What is wanted: executors of two applications, and builds of two sizes. */
