@@ -250,11 +250,13 @@ class DependencyRulesTest {
     @Test
     void packagesInsideAModuleHaveNoCycles() {
         for (String module : MODULES.keySet()) {
-            slices().matching("io.slipway." + module + ".(*)..")
+            String prefix = "io.slipway." + module + ".";
+            slices().matching(prefix + "(*)..")
                     .should()
                     .beFreeOfCycles()
                     .allowEmptyShould(true)
-                    .check(classes);
+                    .check(classes.that(DescribedPredicate.describe(
+                            "are in " + module, one -> one.getName().startsWith(prefix))));
         }
     }
 
