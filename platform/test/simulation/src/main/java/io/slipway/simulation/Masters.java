@@ -12,6 +12,7 @@ import io.slipway.simulation.log.LogGroup;
 import io.slipway.simulation.log.PeerNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ public final class Masters {
     private @Nullable CompletableFuture<?> scaling;
     private long retryAtNanos;
     private long checkedTerm = -1;
+    private @Nullable Progress progress;
 
     /**
      * The configuration of the masters.
@@ -239,7 +241,20 @@ public final class Masters {
     /** The tasks of {@code /app} that run according to the leader. */
     public Set<String> running() {
         MasterNode leader = leader();
-        return leader == null ? Set.of() : running(leader);
+        return leader == null ? Set.of() : progress(leader).running();
+    }
+
+    /** What scenarios ask after each event. Few events change the scheduler's snapshot. */
+    private record Progress(Snapshot snapshot, Set<String> running, boolean idle) {}
+
+    @SuppressWarnings("ReferenceEquality") // comparing the content would cost more than it saves
+    private Progress progress(MasterNode node) {
+        Snapshot snapshot = node.apps();
+        if (progress == null || progress.snapshot() != snapshot) {
+            Set<String> running = Collections.unmodifiableSet(running(node));
+            progress = new Progress(snapshot, running, snapshot.deployments().isEmpty());
+        }
+        return progress;
     }
 
     private static Set<String> running(MasterNode node) {
@@ -252,7 +267,7 @@ public final class Masters {
     /** Whether there is a leader and no deployment. */
     public boolean isIdle() {
         MasterNode leader = leader();
-        return leader != null && leader.apps().deployments().isEmpty();
+        return leader != null && progress(leader).idle();
     }
 
     /** An agent's tasks were considered lost: others may replace them. */

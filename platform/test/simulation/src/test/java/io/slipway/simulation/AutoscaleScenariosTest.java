@@ -20,6 +20,7 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.simulation.log.Flaw;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ class AutoscaleScenariosTest {
                       "up":{"instances":2,"periodSeconds":20},"down":{"windowSeconds":30}}}""";
 
     @Test
+    @SlowTest
     void theRulesHoldWithAFailoverAtEveryStep() {
         int steps = new Run(-1, 8).riseAndFall();
         assertThat(steps).isGreaterThan(40);

@@ -7,6 +7,7 @@ import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
 import io.slipway.simulation.log.Flaw;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,18 +20,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BrokenDoublesTest {
     private static final int SEEDS = 40;
 
+    /** The first seed is one that has found the flaw. Changes of the simulation can make others necessary. */
     @ParameterizedTest
     @CsvSource({
-        "VOTES_TWICE,          both lead in term",
-        "ACKNOWLEDGES_ALONE,   acknowledged",
-        "ACKNOWLEDGES_UNFLUSHED, acknowledged",
-        "SKIPS_USERS_WRITES,   does not have it",
-        "SKIPS_AGENTS,         the state of member",
+        "VOTES_TWICE,            4, both lead in term",
+        "ACKNOWLEDGES_ALONE,     1, acknowledged",
+        "ACKNOWLEDGES_UNFLUSHED, 7, acknowledged",
+        "SKIPS_USERS_WRITES,     4, does not have it",
+        "SKIPS_AGENTS,           9, the state of member",
     })
-    void detectsBugsOfTheLog(Flaw flaw, String message) {
+    @SlowTest
+    void detectsBugsOfTheLog(Flaw flaw, long first, String message) {
         List<String> detected = new ArrayList<>();
-        for (long seed = 1; seed <= SEEDS && detected.stream().noneMatch(one -> one.contains(message)); seed++) {
-            System.out.println("TRY " + flaw + " " + seed);
+        long end = first + SEEDS;
+        for (long seed = first; seed < end && detected.stream().noneMatch(one -> one.contains(message)); seed++) {
+            System.out.println("searching " + flaw + " with seed " + seed);
             try {
                 if (flaw == Flaw.ACKNOWLEDGES_UNFLUSHED) {
                     losePowerAfterWrites(new World(seed, new Masters.Plan(3, true, flaw)));

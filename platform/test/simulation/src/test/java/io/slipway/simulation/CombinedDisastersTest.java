@@ -3,6 +3,7 @@ package io.slipway.simulation;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ class CombinedDisastersTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void theRulesHoldThroughRestoresAndJumpsOfClocks(long seed) {
         CombinedRun.withDisasters(seed).run();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.simulation.CombinedRun.Feature;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -28,6 +29,7 @@ class CombinedFeaturesTest {
     /** With the new version's labels, the old tasks got requests at the wrong port (7), or none (9). */
     @ParameterizedTest
     @ValueSource(longs = {7, 9})
+    @SlowTest
     void oldTasksAreReachedWhileTheNewVersionHasOtherPorts(long seed) {
         new CombinedRun(seed, List.of(Feature.RELEASES, Feature.AUTOSCALING)).run();
     }
@@ -54,11 +56,13 @@ class CombinedFeaturesTest {
 
     @ParameterizedTest
     @MethodSource("crowdedSeeds")
+    @SlowTest
     void theRulesHoldInAFullClusterWithPrioritiesAndLending(long seed) {
         CombinedRun.crowded(seed).run();
     }
 
     @Test
+    @SlowTest
     void prioritiesAndLendingComeToRestAfterDrainsAndFailovers() {
         CombinedRun run =
                 new CombinedRun(3, List.of(Feature.PRIORITIES, Feature.LENDING, Feature.DRAINS, Feature.FAILOVERS));
@@ -79,6 +83,7 @@ class CombinedFeaturesTest {
     }
 
     @Test
+    @SlowTest
     void launchesThatAreLostInAFailoverDoNotFailARelease() {
         boolean lost = false;
         for (int seed = 1; seed < 20; seed++) {

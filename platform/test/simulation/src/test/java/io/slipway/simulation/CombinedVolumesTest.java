@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ class CombinedVolumesTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void theRulesHoldWithAnyOtherFeaturesAndThroughRestores(long seed) {
         (seed % 2 == 0 ? CombinedRun.withDisasters(seed) : new CombinedRun(seed))
                 .withVolumes()
@@ -29,6 +31,7 @@ class CombinedVolumesTest {
     }
 
     @Test
+    @SlowTest
     void aFewRunsTakeAllKindsOfSteps() {
         Set<String> missing = new HashSet<>(Set.of("move", "restore", "wipe", "rename a service", "rename a volume"));
         for (int seed = 1; seed <= 5 && !missing.isEmpty(); seed++) {

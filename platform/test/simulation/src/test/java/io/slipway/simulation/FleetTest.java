@@ -3,12 +3,14 @@ package io.slipway.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Many agents with several masters. */
+@SlowTest
 class FleetTest {
     private static final int AGENTS = Integer.getInteger("slipway.simulation.agents", 1_000);
 

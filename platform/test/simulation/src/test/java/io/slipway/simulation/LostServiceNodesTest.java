@@ -7,6 +7,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.services.run.PlanEngine;
 import io.slipway.simulation.log.Flaw;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of a stateful service that are lost with their machine, or paused, while masters fail. */
+@SlowTest
 class LostServiceNodesTest {
     private static final int NODES = 3;
     private static final Duration LIMIT = Duration.ofHours(2);

@@ -9,6 +9,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.services.plan.PlanRun;
 import io.slipway.services.run.PlanView;
 import io.slipway.simulation.log.Flaw;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The plans of a service while something fails at one of their steps: the leader, a node, or its machine. */
+@SlowTest
 class ServicePlansTest {
     /** How many steps of each plan and kind of failure are tried; 0 for all of them. */
     private static final int STEPS = Integer.getInteger("slipway.simulation.steps", 4);

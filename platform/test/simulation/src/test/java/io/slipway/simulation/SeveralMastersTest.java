@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.runtime.id.Ids;
 import io.slipway.simulation.log.Flaw;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -104,6 +105,7 @@ class SeveralMastersTest {
     }
 
     @Test
+    @SlowTest
     void crashAtAnyStepOfTheLogLosesNothing() {
         int places = stepsWithCrashAt(-1);
         int step = Math.max(1, places / CRASHES);

@@ -13,6 +13,7 @@ import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.simulation.log.Flaw;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -169,6 +170,7 @@ class WithoutMastersTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void noRestartGivesAVolumeTwoWriters(long seed) {
         disturb(seed, RestartRule::allows);
     }
