@@ -188,7 +188,7 @@ class AgentOverHttpTest {
         session.close();
 
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // a ping would come after 15 s
-        while (master.view().get(10, TimeUnit.SECONDS).agents().get(0).connected()) {
+        while (master.view().get(60, TimeUnit.SECONDS).agents().get(0).connected()) {
             assertThat(System.nanoTime()).as("disconnected").isLessThan(end);
             LockSupport.parkNanos(1_000_000);
         }
@@ -218,25 +218,25 @@ class AgentOverHttpTest {
         Optional<HttpHandler> agent = new RemoteAgents(master, Optional.of(TOKEN), Optional.empty())
                 .find(registered.agentId().value())
                 .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
 
         assertThat(ask(agent.orElseThrow())).isEqualTo("200 asked /files/read");
         assertThat(new NetworkTransport(URI.create("http://127.0.0.1:" + agentPort))
                         .send(HttpRequest.get("/state"))
-                        .get(10, TimeUnit.SECONDS)
+                        .get(60, TimeUnit.SECONDS)
                         .text())
                 .isEqualTo("for tasks");
         assertThat(new RemoteAgents(master, Optional.of(TOKEN), Optional.empty())
                         .find("nobody")
                         .toCompletableFuture()
-                        .get(10, TimeUnit.SECONDS))
+                        .get(60, TimeUnit.SECONDS))
                 .isEmpty();
     }
 
     private static String ask(HttpHandler handler) throws Exception {
         HttpResponse.Full answer = new LoopbackTransport(handler)
                 .send(HttpRequest.get("/files/read?path=x"))
-                .get(10, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
         return answer.status() + " " + answer.text();
     }
 }

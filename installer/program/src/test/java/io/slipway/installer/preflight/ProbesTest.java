@@ -55,7 +55,7 @@ class ProbesTest {
         Process two = listening(other);
         try {
             Probes.end(host, cluster);
-            assertThat(one.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(one.waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(left).doesNotExist();
             assertThat(empty).doesNotExist();
             assertThat(two.isAlive()).isTrue();

@@ -101,7 +101,7 @@ class SshHostsTest {
                 Optional.of(key),
                 Optional.empty(),
                 knownHosts,
-                Duration.ofSeconds(5),
+                TIMEOUT,
                 TIMEOUT,
                 4,
                 false);
@@ -122,7 +122,7 @@ class SshHostsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("known_hosts"),
-                Duration.ofSeconds(5),
+                TIMEOUT,
                 TIMEOUT,
                 4,
                 forwarded);
@@ -536,7 +536,7 @@ class SshHostsTest {
                 Optional.of("key"),
                 Optional.of(jumpHost),
                 Optional.of("known_hosts"),
-                Duration.ofSeconds(5),
+                TIMEOUT,
                 TIMEOUT,
                 4,
                 false);

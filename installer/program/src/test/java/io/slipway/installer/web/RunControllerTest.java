@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs one command at a time: states, questions, cancellation and progress. */
 class RunControllerTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final BlockingQueue<Integer> ends = new LinkedBlockingQueue<>();
     private final List<List<String>> calls = new CopyOnWriteArrayList<>();

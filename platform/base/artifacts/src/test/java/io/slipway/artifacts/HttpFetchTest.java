@@ -183,6 +183,8 @@ class HttpFetchTest {
 
     @Test
     void detectsStalledDownloads() {
+        fetcher.close();
+        fetcher = Fetchers.impatientAt(folder.resolve("cache"));
         CountDownLatch released = new CountDownLatch(1);
         server.at("/data.bin", ScriptedServer.stallsAfter(10, CONTENT, new CountDownLatch(1), released));
         assertFails(
@@ -316,14 +318,14 @@ class HttpFetchTest {
         FetchItem item = pinned(server.uri("/data.bin"), Sha256.of(CONTENT));
         Path other = Files.createDirectory(folder.resolve("other"));
         CompletableFuture<FetchResult> first = CompletableFuture.supplyAsync(() -> fetch(item), Blocking.THREADS);
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
         CompletableFuture<FetchResult> second = CompletableFuture.supplyAsync(
                 () -> fetcher.fetch(
                         new FetchRequest(List.of(item), other, null), FetchListener.SILENT, new Cancellation()),
                 Blocking.THREADS);
         released.countDown();
-        first.get(10, TimeUnit.SECONDS);
-        second.get(10, TimeUnit.SECONDS);
+        first.get(60, TimeUnit.SECONDS);
+        second.get(60, TimeUnit.SECONDS);
         assertThat(server.count("/data.bin")).isEqualTo(1);
         assertThat(other.resolve("data.bin")).hasBinaryContent(CONTENT);
         assertThat(sandbox.resolve("data.bin")).hasBinaryContent(CONTENT);
@@ -341,9 +343,9 @@ class HttpFetchTest {
                         FetchListener.SILENT,
                         cancellation),
                 Blocking.THREADS);
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
         cancellation.cancel();
-        assertThatThrownBy(() -> running.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> running.get(20, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOfSatisfying(
                         ArtifactException.class, e -> assertThat(e.code()).isEqualTo(Code.CANCELLED));

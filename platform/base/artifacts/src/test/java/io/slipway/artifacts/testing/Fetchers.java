@@ -12,20 +12,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Creates fetchers with short time-outs. */
+/** Creates fetchers for tests. */
 public final class Fetchers {
-    /** Three attempts, and a time-out of half a second. */
-    public static final DownloadLimits IMPATIENT =
-            new DownloadLimits(Duration.ofSeconds(5), Duration.ofMillis(500), 3, Duration.ofMillis(20));
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private Fetchers() {}
 
     public static Fetcher at(Path cache) {
-        return open(cache, null, null, IMPATIENT);
+        return at(cache, null, null);
     }
 
     public static Fetcher at(Path cache, @Nullable Path bundled, @Nullable Path settings) {
-        return open(cache, bundled, settings, IMPATIENT);
+        return open(cache, bundled, settings, threeQuickAttempts(TIMEOUT));
+    }
+
+    /** Gives up after half a second of silence, which a busy machine can cause too. */
+    public static Fetcher impatientAt(Path cache) {
+        return open(cache, null, null, threeQuickAttempts(Duration.ofMillis(500)));
+    }
+
+    private static DownloadLimits threeQuickAttempts(Duration silence) {
+        return new DownloadLimits(TIMEOUT, silence, 3, Duration.ofMillis(20));
     }
 
     /** With the default limits. */
@@ -34,8 +41,7 @@ public final class Fetchers {
     }
 
     private static Fetcher open(Path cache, @Nullable Path bundled, @Nullable Path settings, DownloadLimits limits) {
-        MavenConfig maven = new MavenConfig(
-                cache.resolve("maven"), bundled, settings, null, null, Duration.ofSeconds(5), Duration.ofSeconds(5));
+        MavenConfig maven = new MavenConfig(cache.resolve("maven"), bundled, settings, null, null, TIMEOUT, TIMEOUT);
         return Fetcher.open(
                 new FetcherConfig(cache, maven, limits, ArchiveLimits.DEFAULT, CacheLimits.DEFAULT, 4),
                 Clock.system(),

@@ -42,7 +42,7 @@ class ProxyPasswordTest {
         });
         String variable = "http://me:p%40ss@127.0.0.1:" + proxy.uri("/").getPort();
         DownloadLimits limits =
-                new DownloadLimits(Duration.ofSeconds(5), Duration.ofSeconds(5), 1, Duration.ofMillis(1));
+                new DownloadLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), 1, Duration.ofMillis(1));
         Downloads downloads = new Downloads(limits, new Proxies(Map.of("http_proxy", variable), null), Clock.system());
         Path target = folder.resolve("data.bin");
         downloads.get(

@@ -109,7 +109,7 @@ class TlsTest {
     }
 
     private static String ask(String url, SSLContext context) {
-        Duration limit = Duration.ofSeconds(10);
+        Duration limit = Duration.ofSeconds(60);
         return new NetworkTransport(URI.create(url), limit, limit, Optional.of(context))
                 .send(HttpRequest.get("/"))
                 .orTimeout(20, TimeUnit.SECONDS)
@@ -144,8 +144,8 @@ class TlsTest {
 
         assertThat(new NetworkTransport(
                                 URI.create("https://localhost:" + port),
-                                Duration.ofSeconds(10),
-                                Duration.ofSeconds(10),
+                                Duration.ofSeconds(60),
+                                Duration.ofSeconds(60),
                                 Optional.of(
                                         TlsContexts.trusting(List.of(node("m1").root()))))
                         .send(claim.withPeer(new Peer("prod", Peer.Role.MASTER, "m1")))

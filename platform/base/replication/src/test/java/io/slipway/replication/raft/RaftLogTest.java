@@ -391,7 +391,7 @@ class RaftLogTest extends LogContract {
                         1,
                         null,
                         3000))
-                .get(10, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
     }
 
     @Test

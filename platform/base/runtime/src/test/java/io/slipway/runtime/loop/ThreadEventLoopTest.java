@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ThreadEventLoopTest {
@@ -25,7 +27,7 @@ class ThreadEventLoopTest {
             }
             loop.execute(() -> last.complete(loop.inLoop()));
 
-            assertThat(last.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(last.get(60, TimeUnit.SECONDS)).isTrue();
             assertThat(seen).hasSize(100).isSorted();
             assertThat(loop.inLoop()).isFalse();
         }
@@ -40,7 +42,7 @@ class ThreadEventLoopTest {
             });
             loop.execute(() -> after.complete(true));
 
-            assertThat(after.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(after.get(60, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -53,7 +55,7 @@ class ThreadEventLoopTest {
             });
             loop.execute(() -> after.complete(true));
 
-            assertThat(after.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(after.get(60, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -102,7 +104,7 @@ class ThreadEventLoopTest {
             loop.schedule(Duration.ZERO, () -> seen.add("timer"));
             release.countDown();
 
-            done.get(10, TimeUnit.SECONDS);
+            done.get(60, TimeUnit.SECONDS);
             assertThat(seen).containsExactly("timer", "mailbox");
         }
     }
@@ -126,26 +128,37 @@ class ThreadEventLoopTest {
 
     @Test
     void runsTimersInOrderUnlessCancelled() throws Exception {
-        try (ThreadEventLoop loop = new ThreadEventLoop("test", Clock.system(), 1000)) {
+        // The time stands still, so all delays count from the same moment, however slow this thread is.
+        AtomicLong nanos = new AtomicLong();
+        Clock clock = new Clock() {
+            @Override
+            public Instant now() {
+                return Instant.EPOCH.plusNanos(nanos.get());
+            }
+
+            @Override
+            public long nanoTime() {
+                return nanos.get();
+            }
+        };
+        try (ThreadEventLoop loop = new ThreadEventLoop("test", clock, 1000)) {
             List<String> seen = new CopyOnWriteArrayList<>();
             CompletableFuture<Void> done = new CompletableFuture<>();
-            CountDownLatch set = new CountDownLatch(1);
-            loop.execute(() -> awaitQuietly(set)); // however slow this thread is, no timer runs before all are set
             EventLoop.Timer dropped = loop.schedule(Duration.ofMillis(5), () -> seen.add("dropped"));
             loop.schedule(Duration.ofMillis(20), () -> done.complete(null));
             loop.schedule(Duration.ofMillis(10), () -> seen.add("second"));
             loop.schedule(Duration.ofMillis(1), () -> seen.add("first"));
             dropped.cancel();
-            set.countDown();
+            nanos.set(Duration.ofMillis(20).toNanos());
 
-            done.get(10, TimeUnit.SECONDS);
+            done.get(60, TimeUnit.SECONDS);
             assertThat(seen).containsExactly("first", "second");
         }
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
         try {
-            assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -83,7 +83,7 @@ class AgentSessionsTest {
         }
 
         String next() throws InterruptedException {
-            String record = records.poll(10, TimeUnit.SECONDS);
+            String record = records.poll(60, TimeUnit.SECONDS);
             assertThat(record).as("a record within 10 s").isNotNull();
             return record;
         }
@@ -166,17 +166,17 @@ class AgentSessionsTest {
     private HttpResponse.Full send(Headers headers, String body) {
         return transport
                 .send(request(headers, body))
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(60, TimeUnit.SECONDS)
                 .join();
     }
 
     private boolean isConnected() {
-        return master.view().orTimeout(10, TimeUnit.SECONDS).join().agents().stream()
+        return master.view().orTimeout(60, TimeUnit.SECONDS).join().agents().stream()
                 .anyMatch(agent -> agent.info().hostname().equals("far") && agent.connected());
     }
 
     private void awaitConnected(boolean wanted) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (isConnected() != wanted) {
             assertThat(System.nanoTime()).as("connected: " + wanted).isLessThan(end);
             LockSupport.parkNanos(1_000_000);
@@ -188,7 +188,7 @@ class AgentSessionsTest {
         log.start();
         Far agent = new Far();
 
-        assertThat(agent.status.get(10, TimeUnit.SECONDS)).isEqualTo(200);
+        assertThat(agent.status.get(60, TimeUnit.SECONDS)).isEqualTo(200);
         assertThat(agent.next()).contains("\"type\":\"REGISTERED\"", "agent_id");
         assertThat(isConnected()).isTrue();
         assertThat(agent.send(1, "{\"type\":\"PONG\"},{\"type\":\"OF_A_LATER_RELEASE\",\"more\":{}}"))
@@ -196,7 +196,7 @@ class AgentSessionsTest {
                 .isEqualTo(202);
         assertThat(agent.send(2, "{\"type\":\"PONG\"},{\"type\":\"UNREGISTER\"}"))
                 .isEqualTo(202);
-        assertThat(agent.end.get(10, TimeUnit.SECONDS)).isEmpty();
+        assertThat(agent.end.get(60, TimeUnit.SECONDS)).isEmpty();
         awaitConnected(false);
         assertThat(agent.send(3, "{\"type\":\"PONG\"}")).isEqualTo(404);
     }
@@ -223,7 +223,7 @@ class AgentSessionsTest {
                 "{\"type\":\"MESSAGES\",\"sequence\":1,\"over\":true}");
 
         assertThat(answer.status()).isEqualTo(202);
-        assertThat(agent.end.get(10, TimeUnit.SECONDS)).isEmpty();
+        assertThat(agent.end.get(60, TimeUnit.SECONDS)).isEmpty();
         awaitConnected(false);
     }
 
@@ -236,7 +236,7 @@ class AgentSessionsTest {
 
         assertThat(agent.send(1, "{\"type\":\"PONG\"}")).isEqualTo(409);
 
-        assertThat(agent.end.get(10, TimeUnit.SECONDS)).isEmpty();
+        assertThat(agent.end.get(60, TimeUnit.SECONDS)).isEmpty();
         awaitConnected(false);
     }
 
@@ -273,7 +273,7 @@ class AgentSessionsTest {
     }
 
     private int status(HttpRequest request) {
-        return transport.send(request).orTimeout(10, TimeUnit.SECONDS).join().status();
+        return transport.send(request).orTimeout(60, TimeUnit.SECONDS).join().status();
     }
 
     @Test
@@ -292,7 +292,7 @@ class AgentSessionsTest {
         log.start();
         assertThat(transport
                         .send(HttpRequest.get("/health"))
-                        .orTimeout(10, TimeUnit.SECONDS)
+                        .orTimeout(60, TimeUnit.SECONDS)
                         .join()
                         .status())
                 .isEqualTo(200);

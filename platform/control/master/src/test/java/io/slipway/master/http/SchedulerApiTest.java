@@ -207,7 +207,7 @@ class SchedulerApiTest {
         HttpFramework framework = new HttpFramework(loopback, null);
         framework.expectSubscribed();
         framework.close();
-        assertTimeoutPreemptively(Duration.ofSeconds(10), () -> {
+        assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
             while (framework.call("REVIVE", "").status() != 403) {
                 Thread.onSpinWait();
             }

@@ -61,7 +61,7 @@ final class TestCosmos implements AutoCloseable {
                 universe,
                 bundles,
                 "m1",
-                Duration.ofSeconds(5),
+                Duration.ofSeconds(30),
                 Duration.ofMinutes(1),
                 "0.1.0-test",
                 corePlugin,

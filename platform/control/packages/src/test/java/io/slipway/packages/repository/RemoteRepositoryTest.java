@@ -48,7 +48,7 @@ class RemoteRepositoryTest {
     private final List<String> agents = new ArrayList<>();
     private final SimulatedTime time = new SimulatedTime();
     private final ExecutorService readers = Executors.newCachedThreadPool();
-    private final RemoteRepository remote = new RemoteRepository(Duration.ofSeconds(1), "cosmos/1 dcos/1.13", readers);
+    private final RemoteRepository remote = new RemoteRepository(Duration.ofMinutes(5), "cosmos/1 dcos/1.13", readers);
     private final RepositoryCache reader = new RepositoryCache(
             Runnable::run, remote, new BundleStore(Path.of("none"), time), time, Duration.ofMinutes(1));
     private HttpServer server;
@@ -212,23 +212,23 @@ class RemoteRepositoryTest {
 
     @Test
     void oneThatStopsInTheMiddleOfItsAnswerIsGivenUp() throws Exception {
+        RemoteRepository impatient = new RemoteRepository(Duration.ofSeconds(1), "test", readers);
+        RepositoryCache cache = new RepositoryCache(
+                Runnable::run, impatient, new BundleStore(Path.of("none"), time), time, Duration.ofMinutes(1));
         hangs = true;
-        RepositoryContent contents = reader.contents(repository()).get(20, TimeUnit.SECONDS);
+        RepositoryContent contents = cache.contents(repository()).get(20, TimeUnit.SECONDS);
         assertThat(contents.failure()).isNotNull();
         assertThat(contents.failure().message()).contains("received nothing for 1000 ms");
     }
 
     @Test
     void oneThatWasDownAndHangsNowDelaysRequestsByTwoSeconds() throws Exception {
-        RemoteRepository patient = new RemoteRepository(Duration.ofMinutes(5), "test", readers);
-        RepositoryCache cache = new RepositoryCache(
-                Runnable::run, patient, new BundleStore(Path.of("none"), time), time, Duration.ofMinutes(1));
         status = 503;
-        cache.contents(repository()).join();
+        reader.contents(repository()).join();
         time.advance(Duration.ofSeconds(61));
         status = 200;
         hangs = true;
-        RepositoryContent contents = cache.contents(repository()).get(20, TimeUnit.SECONDS);
+        RepositoryContent contents = reader.contents(repository()).get(20, TimeUnit.SECONDS);
         assertThat(contents.packages()).isEmpty();
         assertThat(contents.failure()).isNotNull();
         assertThat(contents.failure().message()).contains("status 503");

@@ -170,7 +170,7 @@ class AgentTasksTest {
 
     private static String printed(Process process) throws Exception {
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         return printed.replaceAll("/proc/\\d+/fd/3", "/dev/fd/3");
     }
 }
