@@ -24,6 +24,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +123,7 @@ class AgentFailuresTest {
     }
 
     @Test
+    @SlowTest
     void reportsThatTheDiskWasFullDuringTheFetch() throws Exception {
         open(folder.resolve("agent"));
         TaskId task = run(TestTasks.withUri(TestTasks.shell("fetches", "true"), "http://x/big.tgz"));

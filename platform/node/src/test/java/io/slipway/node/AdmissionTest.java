@@ -18,6 +18,7 @@ import io.slipway.node.process.NodeException;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.pem.Pem;
+import io.slipway.testing.SlowTest;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 /** How certificates of agents are issued, renewed and revoked. */
+@SlowTest
 class AdmissionTest extends TlsCluster {
     @Test
     void deletesTheTokenAfterAdmission() {

@@ -16,6 +16,7 @@ import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
 import io.slipway.node.master.Components;
 import io.slipway.testing.Await;
+import io.slipway.testing.SlowTest;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Two teams with a marker in all that they define. Shop's developer and task read every path that any role can. */
+@SlowTest
 class HiddenDefinitionsTest extends TlsCluster {
     private static final String APP = """
             {'id':'/TEAM/%s','cmd':'echo $SLIPWAY_TOKEN of-TEAM; exec sleep 3600','cpus':0.01,'mem':32,

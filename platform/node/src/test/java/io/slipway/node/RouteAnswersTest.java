@@ -13,6 +13,7 @@ import io.slipway.node.openapi.OpenApi;
 import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every route is sent to a real cluster by every kind of caller. */
 @TlsCluster.OneMaster
+@SlowTest
 class RouteAnswersTest extends TlsCluster {
     private static RouteScript script;
     private static String answers;

@@ -20,6 +20,7 @@ import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.ServerTls;
 import io.slipway.http.tls.TlsFolder;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 /** The permissions of users, tasks and nodes in a cluster with TLS and logins. */
+@SlowTest
 class TlsClusterTest extends TlsCluster {
     private static final HttpRequest METRICS =
             HttpRequest.get("/metrics").withHeaders(Headers.of("Accept", "text/plain"));

@@ -12,6 +12,7 @@ import io.slipway.installer.testing.ShellSshd;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -72,6 +73,7 @@ class WebPageTest {
 
     @Test
     @Needs({Need.SSH, Need.ROOT})
+    @SlowTest
     void runsTheCommandsAndPromptsOnThePage() throws Exception {
         Process keygen = new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "open sesame", "-f", "key")
                 .directory(folder.toFile())

@@ -12,6 +12,7 @@ import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.pem.Pem;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -74,6 +75,7 @@ class CredentialsTest {
     }
 
     @Test
+    @SlowTest
     void configuresTlsForMastersAndAgents() throws GeneralSecurityException {
         Secrets.Tls tls = issued(MASTER);
         List<Secrets.TlsFile> master = tls.masters().getOrDefault("m1.example", List.of());
@@ -104,6 +106,7 @@ class CredentialsTest {
     }
 
     @Test
+    @SlowTest
     void renewsCertificatesAfterTwoThirdsOfTheirLifetime() {
         String first = certificate(MASTER);
         time.advance(Duration.ofDays(240));
@@ -140,6 +143,7 @@ class CredentialsTest {
     }
 
     @Test
+    @SlowTest
     void mastersAcceptTheTokenOfTheServiceAccount() throws GeneralSecurityException {
         ServiceAccount account =
                 Credentials.openOrCreate(state, "plant-1", time).account();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.installer.testing.FolderMachine;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the masters are told about restarts of agents: real steps on folders. */
+@SlowTest
 class AgentRestartsTest {
     private static final String HOSTS = "masters: [10.0.0.1]\nagents: [10.0.0.4, 10.0.0.5]\n";
     private static final String CHANGED = HOSTS + "agent-settings: {allow-host: other}";

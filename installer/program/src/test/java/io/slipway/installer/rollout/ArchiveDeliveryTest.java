@@ -16,6 +16,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Four hosts that are folders on this machine, with real programs, and a clock that simulates a slow connection. */
 @Needs(Need.LOOPBACK_ADDRESSES)
+@SlowTest
 class ArchiveDeliveryTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int SIZE = 3 << 20;

@@ -9,6 +9,7 @@ import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
 import io.slipway.installer.plan.Node;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces a master by another host, or by itself: real steps on folders, with scripted masters. */
+@SlowTest
 class MasterReplacementTest {
     private static final HostSpec OLD = HostSpec.of("10.0.0.1", Role.MASTER);
 

@@ -8,6 +8,7 @@ import io.slipway.installer.inventory.Role;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.testing.FolderMachine;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lost masters on machines that are folders. */
+@SlowTest
 class MasterRestoreTest {
     private static final String ONE = "masters: [m1]\nagents: [a1]\n";
     private static final String HOME = "var/lib/slipway/master/";

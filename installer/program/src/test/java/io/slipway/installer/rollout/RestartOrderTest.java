@@ -7,6 +7,7 @@ import io.slipway.client.Master;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
 import io.slipway.installer.testing.FolderMachine;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The order in which daemons restart, and what happens if one does not start: real steps on folders. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // the cluster is installed once, and each test changes it
+@SlowTest
 class RestartOrderTest {
     private static final String HOSTS = "masters: [10.0.0.1, 10.0.0.2, 10.0.0.3]\nagents: [10.0.0.4, 10.0.0.5]\n";
 

@@ -9,6 +9,7 @@ import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.team.SharedState;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two folders manage one cluster of three masters. */
+@SlowTest
 class TeamworkTest {
     private static final String YAML = "masters: [m1, m2, m3]\nagents: [a1]\n";
 

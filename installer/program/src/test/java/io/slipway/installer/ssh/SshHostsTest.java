@@ -18,6 +18,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to hosts, with a real SSH server and a real shell. */
 @Needs({Need.SSH, Need.LOOPBACK_ADDRESSES, Need.ROOT}) // other users would be asked for sudo
+@SlowTest
 class SshHostsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

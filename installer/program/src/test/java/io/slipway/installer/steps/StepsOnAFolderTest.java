@@ -19,6 +19,7 @@ import io.slipway.installer.plan.Step;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.testing.FolderMachine;
 import io.slipway.testing.Commands;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real steps with a real shell, in a folder that replaces the root, with fakes for systemd and users. */
+@SlowTest
 class StepsOnAFolderTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Ownership OURS = new Ownership("c", Optional.of("c-1"));

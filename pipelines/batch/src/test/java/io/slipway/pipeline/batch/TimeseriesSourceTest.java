@@ -10,6 +10,7 @@ import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.testing.SlowTest;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real Spark in this process reads points in memory. */
+@SlowTest
 class TimeseriesSourceTest {
     private static final long FIRST_MS = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private static final long DAY_MS = Duration.ofDays(1).toMillis();

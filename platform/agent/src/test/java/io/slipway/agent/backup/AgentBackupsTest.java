@@ -10,6 +10,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,7 @@ class AgentBackupsTest {
     }
 
     @Test
+    @SlowTest
     void savesWhatIsSelectedAndRefusesWhatIsTornOrDamaged() throws Exception {
         take(List.of());
         assertThat(restore(1)).isEmptyDirectory();

@@ -7,6 +7,7 @@ import io.slipway.http.jetty.HttpServer;
 import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.runtime.time.Retry;
 import io.slipway.runtime.web.WebClient;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -53,6 +54,7 @@ class ForwardingTest {
     }
 
     @Test
+    @SlowTest
     void aDownloadFarLargerThanAllBuffersReachesASlowClient(@TempDir Path folder) throws Exception {
         byte[] content = new byte[40 << 20];
         new Random(1).nextBytes(content);

@@ -2,10 +2,12 @@ package io.slipway.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.SlowTest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.Test;
 
+@SlowTest
 class FirstLoginTest {
     @Test
     void waitsForTheFirstSigningKey() {

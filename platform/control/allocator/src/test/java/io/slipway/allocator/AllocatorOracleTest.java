@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ class AllocatorOracleTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @SlowTest
     void grantsTheSameAsTheOracle(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 6; i++) {

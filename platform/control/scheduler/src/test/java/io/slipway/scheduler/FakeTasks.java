@@ -70,6 +70,7 @@ final class FakeTasks {
 
     static final class FakeTask {
         final TaskInfo info;
+        final String instance;
         TaskState state = TaskState.TASK_STAGING;
         boolean wasLost;
 
@@ -88,6 +89,7 @@ final class FakeTasks {
 
         FakeTask(TaskInfo info) {
             this.info = info;
+            this.instance = instance(info.taskId());
         }
 
         boolean live() {
@@ -134,16 +136,16 @@ final class FakeTasks {
     }
 
     private void checkNoTwin(TaskInfo info) {
-        String instance = instance(info.taskId());
+        FakeTask task = new FakeTask(info);
         for (FakeTask other : tasks.values()) {
             if (!other.live() || (info.group() != null && info.group().equals(other.info.group()))) {
                 continue;
             }
-            if (instance(other.info.taskId()).equals(instance)) {
-                violations.add("instance " + instance + " has two live tasks");
+            if (other.instance.equals(task.instance)) {
+                violations.add("instance " + task.instance + " has two live tasks");
             }
             boolean sameApp = other.info.name().equals(info.name());
-            if (sameApp && !other.wasLost && other.index().equals(new FakeTask(info).index())) {
+            if (sameApp && !other.wasLost && other.index().equals(task.index())) {
                 violations.add("index " + other.index() + " of " + info.name() + " has two live tasks");
             }
         }

@@ -13,16 +13,20 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.events.EventHub;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.scheduler.http.ServerInfo;
+import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Valid definitions with random changes: none causes a server error, and a refused one changes nothing. */
+@SlowTest
 class MutatedSpecsTest {
     private static final List<String> VALUES = List.of(
             "null",
@@ -100,8 +104,12 @@ class MutatedSpecsTest {
         }
     }
 
+    static LongStream seeds() {
+        return RandomSeeds.fixed(1, 2, 3);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void areAcceptedOrRefusedWithoutEffect(long seed) {
         cluster.master.agent(
                 "a1",

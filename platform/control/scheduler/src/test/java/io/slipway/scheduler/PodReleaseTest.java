@@ -13,6 +13,7 @@ import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import io.slipway.scheduler.release.Stage.Phase;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -93,6 +94,7 @@ class PodReleaseTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void getsLiveOverAFailover(String strategy, int moment) {
         Instant named = endpoints().app().versionInfo().serviceNameSince();
         begin(strategy, AUTOSCALED, "new");

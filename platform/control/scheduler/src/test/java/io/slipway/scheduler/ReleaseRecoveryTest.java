@@ -20,6 +20,7 @@ import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.ReleaseStatus.State;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +132,7 @@ class ReleaseRecoveryTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void isRolledBackWhenItIsLate(int moment) {
         newVersion(Behaviour.RUN_UNHEALTHY);
         Release release = after(moment, "/web", true);
@@ -142,6 +144,7 @@ class ReleaseRecoveryTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void isLateAndStaysWhenNobodyWantsItBack(int moment) {
         newVersion(Behaviour.RUN_UNHEALTHY);
         cluster.await(release("/web", false, PLAIN));
@@ -155,6 +158,7 @@ class ReleaseRecoveryTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void isOvertaken(int moment) {
         newVersion(Behaviour.RUN_UNHEALTHY);
         cluster.await(release("/web", true, PLAIN));
@@ -170,6 +174,7 @@ class ReleaseRecoveryTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void anAppThatWasNotThereIsRemovedAgain(int moment) {
         newVersion(Behaviour.FAIL);
         Release release = after(moment, "/shop/more", true);
@@ -182,6 +187,7 @@ class ReleaseRecoveryTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void aFailoverDuringTheRollbackChangesNothing(int moment) {
         newVersion(Behaviour.FAIL);
         cluster.await(release("/web", true, PLAIN));

@@ -14,6 +14,7 @@ import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.operations.SchedulerApi.AppMode;
 import io.slipway.scheduler.operations.SchedulerApi.Deployment;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,6 +251,7 @@ class SchedulerRecoveryTest {
      */
     @ParameterizedTest
     @MethodSource("steps")
+    @SlowTest
     void deploymentsContinueAfterACrash(int steps) {
         cluster.put("/db", "{" + CHECKED + ",'instances':1}");
         cluster.put(

@@ -20,6 +20,8 @@ import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.operations.SchedulerApi.AppMode;
 import io.slipway.scheduler.operations.SchedulerApi.KillMode;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
+import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,6 +30,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,12 +38,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random requests, failures, lost agents and crashes from a seed. No instance ever has two live tasks, and no app more
  * tasks than its upgrade strategy allows. When the faults end, the cluster reaches the requested state.
  */
+@SlowTest
 class SchedulerSimulationTest {
     private static final List<String> APPS = List.of("/a", "/b", "/c");
     private static final String BIG = "cpus:8;mem:8192;disk:10000;ports:[31000-31999]";
 
-    static long[] seeds() {
-        return java.util.stream.LongStream.range(0, 40).toArray();
+    static LongStream seeds() {
+        return RandomSeeds.fixed(0, 20, 40);
     }
 
     @ParameterizedTest

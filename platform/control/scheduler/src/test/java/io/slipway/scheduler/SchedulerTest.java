@@ -18,6 +18,7 @@ import io.slipway.scheduler.FakeTasks.FakeTask;
 import io.slipway.scheduler.operations.SchedulerApi.AppMode;
 import io.slipway.scheduler.operations.SchedulerApi.Deployment;
 import io.slipway.scheduler.operations.SchedulerApi.KillMode;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +61,7 @@ class SchedulerTest {
     }
 
     @Test
+    @SlowTest
     void startsMoreInstancesThanFitIntoOneLogAppend() {
         cluster.put("/web", "{'cmd':'sleep 100','cpus':100,'instances':60000}");
         cluster.until(() -> waiting("/web") == 60_000);
@@ -136,6 +138,7 @@ class SchedulerTest {
     }
 
     @Test
+    @SlowTest
     void launchesManyInstancesInParts() {
         cluster.put("/web", "{'cmd':'sleep 100','cpus':0.01,'mem':1,'portDefinitions':[],'instances':2500}");
         cluster.put("/other", "{" + SLEEP + ",'instances':2}");

@@ -29,6 +29,7 @@ import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.release.Stage.Phase;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,6 +131,7 @@ class StagedReleaseTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void getsLiveWithoutLosingARequest(String policy, int moment) {
         begin(policy);
         dieAt(moment);
@@ -140,6 +142,7 @@ class StagedReleaseTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void errorsRollItBackToTheSameOldTasks(String policy, int moment) {
         List<FakeTask> old = tasks("old");
         proxy.fails = "new"::equals;
@@ -154,6 +157,7 @@ class StagedReleaseTest {
 
     @ParameterizedTest
     @MethodSource("moments")
+    @SlowTest
     void aVersionThatDoesNotWorkGetsNoRequest(String policy, int moment) {
         Behaviour broken = List.of(Behaviour.FAIL, Behaviour.RUN_UNHEALTHY, Behaviour.SILENT)
                 .get(moment % 3);

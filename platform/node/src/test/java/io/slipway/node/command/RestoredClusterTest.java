@@ -20,6 +20,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import io.slipway.settings.Role;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A master is lost and restored from an old backup, while agents in this process run real tasks. */
+@SlowTest
 class RestoredClusterTest {
     private static final String TOKEN = "0123456789abcdef";
     private static final String SLEEPS = "'cmd':'exec sleep 600','cpus':0.1,'mem':32";

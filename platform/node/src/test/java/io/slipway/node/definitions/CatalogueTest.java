@@ -22,6 +22,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.runtime.text.ShortNames;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.GeneratedFile;
+import io.slipway.testing.SlowTest;
 import io.slipway.testing.SourceTree;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -112,6 +113,7 @@ class CatalogueTest {
 
     /** So the catalogue has the defaults that the masters fill in. */
     @Test
+    @SlowTest
     void aMisspellingThatWasDeployedBeforeDropsNothing() throws IOException {
         List<Json> examples = new ArrayList<>(Samples.documented());
         List.copyOf(examples)

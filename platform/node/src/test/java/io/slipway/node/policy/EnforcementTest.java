@@ -14,6 +14,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who is confined, what a change of policies does to existing workloads, and the frameworks of developers. */
+@SlowTest
 class EnforcementTest {
     private static PolicyCluster cluster;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.access.policy.Power;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every way to start a command against every power. Each is refused with its field, and runs as the team's user after
  * the command in the refusal.
  */
+@SlowTest
 class PolicyTableTest {
     private static final String DEV = "ann";
     private static final String IMAGE = "'image':{'kind':'DOCKER','id':'nginx'}";

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.PackageMatchers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The table of modules in docs/architecture.md, as a build step. */
+@SlowTest
 class DependencyRulesTest {
     private static final String API = "json mesosapi marathonapi cosmosapi";
     private static final String SERVICE_SDK = "universe.discovery client http runtime";

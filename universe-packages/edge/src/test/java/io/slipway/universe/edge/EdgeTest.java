@@ -7,6 +7,7 @@ import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** With a real HAProxy on loopback. */
 @Timeout(180)
 @Needs({Need.HAPROXY, Need.OPENSSL})
+@SlowTest
 class EdgeTest extends EdgeFixture {
     EdgeTest() throws IOException {}
 

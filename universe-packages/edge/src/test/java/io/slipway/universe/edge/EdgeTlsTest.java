@@ -7,6 +7,7 @@ import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Settings;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 /** What needs certificates, with a real HAProxy on loopback. */
 @Timeout(180)
 @Needs({Need.HAPROXY, Need.OPENSSL})
+@SlowTest
 class EdgeTlsTest extends EdgeFixture {
     EdgeTlsTest() throws IOException {}
 

@@ -13,6 +13,7 @@ import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
 import io.slipway.pipeline.timeseries.testing.RandomChanges;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Several processes write, delete, read, compact and convert. Before and after each access to a table, the process may
  * crash, or stand still while others work. Every answer must be that of a plain map.
  */
+@SlowTest
 class StoragePropertyTest {
     private static final class Crash extends RuntimeException {}
 

@@ -11,6 +11,7 @@ import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes in the namespaces of a task that builds images. */
 @Needs({Need.ROOT, Need.NAMESPACES, Need.BUILDAH})
+@SlowTest
 class ImageBuilderTest {
     private static final Confinement SHOP = new Confinement("team-shop", 99_911, false);
     private static final Confinement BANK = new Confinement("team-bank", 99_912, false);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several members over real ports, with the time-outs of production. */
+@SlowTest
 class RaftClusterTest {
     @TempDir
     private Path temp;

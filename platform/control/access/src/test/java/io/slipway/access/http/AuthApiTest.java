@@ -16,6 +16,7 @@ import io.slipway.access.TestKeys;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.testing.SlowTest;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -179,6 +180,7 @@ class AuthApiTest {
     }
 
     @Test
+    @SlowTest
     void aKeyIsReplacedWhenItIsOld() {
         door.time.advance(Duration.ofDays(31));
         assertThat(json(door.ask(door.adminToken(), "GET", "/acs/api/v1/auth/keys", ""))

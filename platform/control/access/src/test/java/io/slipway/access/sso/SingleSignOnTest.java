@@ -15,6 +15,7 @@ import io.slipway.http.Query;
 import io.slipway.json.Json;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.web.WebClient;
+import io.slipway.testing.SlowTest;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -225,6 +226,7 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".*", "/keys"})
+    @SlowTest
     void tokensOutliveAnOutageForALimitedTime(String failing) {
         String token = apiToken();
         provider.failing = failing;

@@ -12,6 +12,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.scheduler.app.Versions;
+import io.slipway.testing.SlowTest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,7 @@ class TreeHistoryTest {
     /** Updating the index incrementally gives the same result as rebuilding it. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @SlowTest
     void incrementalUpdatesMatchARebuild(long seed) {
         Random random = new Random(seed);
         Group root = TreeHistory.EMPTY;

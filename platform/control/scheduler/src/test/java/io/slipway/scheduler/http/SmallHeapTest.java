@@ -11,6 +11,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.scheduler.events.EventHub;
+import io.slipway.testing.SlowTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,6 +36,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the API in a process with a small heap, which exits when the heap is exhausted. */
+@SlowTest
 class SmallHeapTest {
     private static final int APPS = 2_000;
 

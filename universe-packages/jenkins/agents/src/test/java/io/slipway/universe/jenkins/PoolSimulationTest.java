@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.simulation.jenkins.FakeJenkins;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,6 +30,7 @@ class PoolSimulationTest extends SimulatedPool {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void runsEveryBuildAndCleansUpDespiteFailures(long seed) {
         setUp(seed, TEMPLATES);
         cluster.machine(8, 16_384);
@@ -232,6 +234,7 @@ class PoolSimulationTest extends SimulatedPool {
     }
 
     @Test
+    @SlowTest
     void sendsLessThanTwoRequestsASecondWithAHundredAgents() {
         setUp(3, TEMPLATES.replace("\"maximum\":6", "\"maximum\":100"));
         for (int i = 0; i < 13; i++) {

@@ -11,6 +11,7 @@ import io.slipway.simulation.World;
 import io.slipway.simulation.share.Demand;
 import io.slipway.simulation.share.FairShares;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import io.slipway.universe.framework.Size;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * master, the scheduler of apps, Spark's service and the loop of offers are the real ones. The result is compared with
  * {@link FairShares}.
  */
+@SlowTest
 class MixedClusterTest {
     private static final int MACHINES = 5;
     private static final Resources MACHINE = Resources.of(8, 16_384, 100_000);
