@@ -25,6 +25,7 @@ import io.slipway.runtime.time.Pause;
 import io.slipway.settings.Role;
 import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on a real master, restored from an encrypted backup of format 1. That file is never replaced. */
+@SlowTest
 class BackupCommandsTest {
     private static final Path SAVED = Path.of("src/test/resources/encrypted-1.backup");
     private static final Path SAVED_KEY = Path.of("src/test/resources/encrypted-1.key");

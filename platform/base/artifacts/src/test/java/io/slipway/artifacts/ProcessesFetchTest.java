@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.artifacts.testing.FetchMain;
 import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.runtime.files.Sha256;
+import io.slipway.testing.SlowTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes with one cache, some of which are killed. */
 @Timeout(120)
+@SlowTest
 class ProcessesFetchTest {
     private static final byte[] CONTENT = HttpFetchTest.bytes(2_000_000, 7);
 

@@ -7,6 +7,7 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members with an empty folder, over real ports. */
+@SlowTest
 class EmptyFounderTest {
     @TempDir
     private Path temp;

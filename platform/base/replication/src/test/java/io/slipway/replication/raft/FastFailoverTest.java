@@ -2,6 +2,7 @@ package io.slipway.replication.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.SlowTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link RaftClusterTest} tests a leader whose process has ended. */
+@SlowTest
 class FastFailoverTest {
     private static final String LEADER = "2";
     private static final String ASKED = "1";

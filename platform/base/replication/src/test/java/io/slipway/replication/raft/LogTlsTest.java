@@ -10,6 +10,7 @@ import io.slipway.http.tls.TlsFolder;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.version.Build;
 import io.slipway.testing.Commands;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SlowTest
 class LogTlsTest {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final List<String> HERE = List.of("127.0.0.1");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.testing.SlowTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SlowTest
 class MembershipTest {
     @TempDir
     private Path temp;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.testing.ListComponent;
+import io.slipway.testing.SlowTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that fail in one direction only. */
+@SlowTest
 class PartitionTest {
     private static final String BEHIND = "3";
 

@@ -10,6 +10,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.replication.memory.MemoryDisk;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -77,6 +78,7 @@ class OtherManagersTest {
     }
 
     @Test
+    @SlowTest
     void aServiceThatCleansUpIsDeletedWhenItHasDoneSo() {
         install("{\"packageName\":\"hello\"}");
         ObjectNode app = running("/hello");
@@ -94,6 +96,7 @@ class OtherManagersTest {
     }
 
     @Test
+    @SlowTest
     void oneThatCleansUpLosesItsDataWhenThatIsAskedFor() {
         install("{\"packageName\":\"hello\"}");
         running("/hello").withObject("/labels").put("DCOS_COMMONS_UNINSTALL", "true");

@@ -7,6 +7,7 @@ import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.SlowTest;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * A repository with the number and size of the packages of the whole Universe, read with less memory than its text.
  * One more package would need more than the whole memory, and is skipped.
  */
+@SlowTest
 class LargeRepositoryTest {
     private static final int PACKAGES = 1_235;
     private static final int TEMPLATE_BYTES = 57_000;
