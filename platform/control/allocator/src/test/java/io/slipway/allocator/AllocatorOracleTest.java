@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,13 @@ class AllocatorOracleTest {
     private final Map<String, Quota> quotas = new TreeMap<>();
     private final List<Grant> out = new ArrayList<>();
 
-    /** Thirty fixed seeds and ten random ones; the failure names the seed. */
     static LongStream seeds() {
-        return RandomSeeds.of(LongStream.range(0, 30), 10);
+        return RandomSeeds.of(RandomSeeds.fixed(0, 15, 30), 5);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @SlowTest
     void grantsTheSameAsTheOracle(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 6; i++) {

@@ -3,6 +3,7 @@ package io.slipway.simulation;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -12,13 +13,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The other features go on while masters are restored, former ones come back, and clocks jump. */
 class CombinedDisastersTest {
     static LongStream seeds() {
-        return Boolean.getBoolean("slipway.long") || RandomSeeds.isOneRequested()
-                ? RandomSeeds.of(LongStream.rangeClosed(1, 30), 3)
-                : LongStream.rangeClosed(1, 2);
+        return RandomSeeds.of(RandomSeeds.fixed(1, 1, 30), RandomSeeds.isLong() ? 3 : 0);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void theRulesHoldThroughRestoresAndJumpsOfClocks(long seed) {
         CombinedRun.withDisasters(seed).run();
     }

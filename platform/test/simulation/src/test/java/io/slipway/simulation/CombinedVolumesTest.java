@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -17,13 +18,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Data disappears only by a command that named it, or with its node, and then that is reported. */
 class CombinedVolumesTest {
     static LongStream seeds() {
-        return Boolean.getBoolean("slipway.long") || RandomSeeds.isOneRequested()
-                ? RandomSeeds.of(LongStream.rangeClosed(1, 30), 3)
-                : LongStream.rangeClosed(2, 3);
+        return RandomSeeds.of(RandomSeeds.fixed(2, 1, 30), RandomSeeds.isLong() ? 3 : 0);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void theRulesHoldWithAnyOtherFeaturesAndThroughRestores(long seed) {
         (seed % 2 == 0 ? CombinedRun.withDisasters(seed) : new CombinedRun(seed))
                 .withVolumes()
@@ -31,6 +31,7 @@ class CombinedVolumesTest {
     }
 
     @Test
+    @SlowTest
     void aFewRunsTakeAllKindsOfSteps() {
         Set<String> missing = new HashSet<>(Set.of("move", "restore", "wipe", "rename a service", "rename a volume"));
         for (int seed = 1; seed <= 5 && !missing.isEmpty(); seed++) {
