@@ -1,7 +1,10 @@
 package io.slipway.pipeline.timeseries;
 
+import io.slipway.pipeline.timeseries.cassandra.Cassandra;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
@@ -10,7 +13,6 @@ import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -102,7 +104,7 @@ final class Program {
 
     /** Attempts to reach a server, with pauses that SIGTERM ends. */
     Retry.Attempts attempts() {
-        return Retry.doubling(Duration.ofMillis(500), Duration.ofSeconds(10))
+        return Retry.doubling(Duration.ofMillis(500), Duration.ofSeconds(2))
                 .pausing(this::pause)
                 .start();
     }
@@ -120,7 +122,7 @@ final class Program {
                 if (!retryable.isInstance(e)) {
                     throw e;
                 }
-                if (number == 1 || number % 10 == 0) {
+                if (number == 1 || number % 50 == 0) {
                     LOG.info("{} is waiting, attempt {}: {}", name, number, e.getMessage());
                 }
                 status.waiting("waiting: " + e.getMessage());
@@ -130,13 +132,18 @@ final class Program {
     }
 
     /**
-     * Connects to the store; null after SIGTERM. After an upgrade a program can restart while the schema program of the
+     * Waits for the store; null after SIGTERM. After an upgrade a program can restart while the schema program of the
      * earlier release runs on, so each adds missing tables to an existing keyspace.
      */
     @Nullable
-    PointStore openStore(StoreAddress address, ProgramStatus status) {
-        Runnable migration = () -> new Migrator(address, 1, UUID.randomUUID().toString()).migrate();
-        return retry(() -> PointStore.open(address, migration), StoreException.class, status);
+    PointStore openStore(Cassandra cassandra, StoreAddress address, ProgramStatus status) {
+        return retry(
+                () -> {
+                    Keyspace keyspace = cassandra.keyspace(address);
+                    return closeAtEnd(PointStore.open(keyspace, new Migrator(keyspace, 1, StorageFormat.ROWS)::migrate));
+                },
+                StoreException.class,
+                status);
     }
 
     private void closeAll() {

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.aggregation.Allowance;
+import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -49,11 +50,11 @@ public final class QueryProgram {
                 () -> counters(api.get(), queries),
                 queries,
                 metrics.before(request -> respond(api.get(), request, status))));
-        StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
-        PointStore store = storeAddress == null ? null : program.openStore(storeAddress, status);
+        Cassandra cassandra = program.closeAtEnd(new Cassandra());
+        StoreAddress storeAddress = program.retry(() -> placement.store(cassandra), StoreException.class, status);
+        PointStore store = storeAddress == null ? null : program.openStore(cassandra, storeAddress, status);
         if (store != null) {
             Path folder = Path.of(System.getProperty("java.io.tmpdir"));
-            program.closeAtEnd(store);
             api.set(program.closeAtEnd(new DataApi(
                     store, store.rollups(), store.sinkReports(), InstantSource.system(), status, maxPoints, folder)));
             status.running();

@@ -2,11 +2,15 @@ package io.slipway.pipeline.timeseries;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.pipeline.timeseries.cassandra.Cassandra;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.installations.ClusterPipelines;
 import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.installations.Registration;
+import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
 import io.slipway.pipeline.timeseries.kafka.TopicAddress;
 import io.slipway.pipeline.timeseries.kafka.Topics;
 import io.slipway.pipeline.timeseries.metrics.MetricsApi;
@@ -28,7 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +56,7 @@ public final class SchemaProgram {
     private final RetentionRules rules;
     private final List<String> alsoFor;
     private final StorageKeeper keeper;
+    private final ClusterPipelines cluster = new ClusterPipelines(System.getenv());
     private volatile StoreAddress store;
     private volatile Migrator.@Nullable Outcome outcome;
     private volatile List<String> retentionWarnings = List.of();
@@ -77,7 +81,8 @@ public final class SchemaProgram {
     private void run(Settings settings) throws InterruptedException {
         WebServer.Address address = WebServer.Address.from(settings, 7181);
         int questionsPort = settings.number("PORT_HEALTH", address.port(), 0, 65535);
-        int replicas = settings.number("CASSANDRA_REPLICATION", 1, 1, 100);
+        String app = settings.text("CASSANDRA_APP", "");
+        int replicas = settings.number("CASSANDRA_REPLICATION", 1, app.isEmpty() ? 1 : 0, 100);
         var metrics = new MetricsApi(settings, this::counters);
         settings.check();
         program.closeAtEnd(metrics.listen(address));
@@ -87,30 +92,37 @@ public final class SchemaProgram {
             var plan = new ConvertPlan(keeper, () -> registration.others(store, keeper.store()), System.getenv());
             program.closeAtEnd(plan.listen(address.host(), questionsPort, status, this::warnings));
         }
-        StoreAddress chosen =
-                program.retry(() -> registration.choose(() -> topicWasRead(settings)), StoreException.class, status);
-        if (chosen == null) {
+        Cassandra cassandra = program.closeAtEnd(new Cassandra());
+        Keyspace keyspace = program.retry(
+                () -> cassandra.keyspace(registration.choose(cassandra, () -> topicWasRead(settings))),
+                StoreException.class,
+                status);
+        Integer copies =
+                program.retry(() -> replicas > 0 ? replicas : cluster.copies(app), StoreException.class, status);
+        if (keyspace == null || copies == null) {
             return;
         }
-        store = chosen;
-        Migrator.Outcome done =
-                migrate(new Migrator(store, replicas, UUID.randomUUID().toString()));
+        store = keyspace.address();
+        Migrator.Outcome done = migrate(new Migrator(keyspace, copies, keeper.format()), keyspace);
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
-            maintain(done);
+            maintain(done, cassandra, keyspace);
             program.awaitStop();
         }
     }
 
-    /** Without Kafka the program fails, because only its next start looks for the brokers again. */
-    private static boolean topicWasRead(Settings settings) {
-        TopicAddress address = TopicAddress.from(settings);
-        if (address.servers().isEmpty()) {
-            throw new IllegalStateException("no broker is ready to tell whether an earlier installation has read topic "
-                    + address.topic() + "; start Kafka, or set the option cassandra.keyspace");
+    private boolean topicWasRead(Settings settings) {
+        TopicAddress address = TopicAddress.from(settings, settings.text("KAFKA_BOOTSTRAP_SERVERS", ""));
+        String app = settings.text("KAFKA_APP", "");
+        String problem = "no broker is ready to tell whether an earlier installation has read topic " + address.topic()
+                + "; start Kafka, or set the option cassandra.keyspace";
+        if (app.isEmpty() && address.servers().isEmpty()) {
+            throw new IllegalStateException(problem);
         }
-        try (var topics = new Topics(address)) {
+        try (var topics = new Topics(app.isEmpty() ? address : address.at(cluster.brokers(app)))) {
             return topics.wereUsed();
+        } catch (StoreException | IllegalStateException | KafkaUnavailableException e) {
+            throw new StoreException(StoreException.Kind.RETRY, problem + " (" + e.getMessage() + ")", e);
         }
     }
 
@@ -132,16 +144,15 @@ public final class SchemaProgram {
     }
 
     /** The lasting work on the keyspace. */
-    private void maintain(Migrator.Outcome migrated) {
-        PointStore points =
-                program.retry(() -> program.closeAtEnd(PointStore.open(store)), StoreException.class, status);
+    private void maintain(Migrator.Outcome migrated, Cassandra cassandra, Keyspace keyspace) {
+        PointStore points = program.openStore(cassandra, store, status);
         if (points == null || program.retry(() -> keeper.prepare(points), StoreException.class, status) == null) {
             return;
         }
         outcome = migrated;
         status.done();
         Daemons.start("upkeep", () -> keeper.run(program));
-        program.closeAtEnd(watch.start(points.watchTables(), () -> placement.group(store)));
+        program.closeAtEnd(watch.start(points.watchTables(), () -> placement.group(keyspace)));
         if (!rules.rules().isEmpty()) {
             expire(points);
         }
@@ -181,15 +192,14 @@ public final class SchemaProgram {
         return shared;
     }
 
-    private Migrator.@Nullable Outcome migrate(Migrator migrator) {
+    private Migrator.@Nullable Outcome migrate(Migrator migrator, Keyspace keyspace) {
         Retry.Attempts attempts = program.attempts();
         while (!program.isStopping()) {
             try {
                 Migrator.Outcome done = program.retry(
-                        () -> migrator.migrate(table -> {
-                            keeper.beforeMigration(table);
-                            registration.record(store, table);
-                        }),
+                        () -> migrator.migrate(
+                                () -> registration.record(store, keyspace.installations()),
+                                cql -> status.waiting("creating the tables of keyspace " + store.keyspace())),
                         StoreException.class,
                         status);
                 if (done != null) {

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries;
 
+import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -59,8 +60,9 @@ public final class SinkProgram {
         program.closeAtEnd(metrics.listen(address));
         program.closeAtEnd(WebServer.start(
                 address, status, this::countersWithLag, metrics.before(request -> respond(request, topicAddress))));
+        Cassandra cassandra = program.closeAtEnd(new Cassandra());
         // Before the topics are created, which would look like those of an earlier installation.
-        StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
+        StoreAddress storeAddress = program.retry(() -> placement.store(cassandra), StoreException.class, status);
         if (storeAddress == null) {
             return;
         }
@@ -69,11 +71,14 @@ public final class SinkProgram {
             return;
         }
         program.closeAtEnd(topics);
-        PointStore store = program.openStore(storeAddress, status);
+        PointStore store = program.openStore(cassandra, storeAddress, status);
+        if (store == null) {
+            return;
+        }
         String group = givenGroup.isEmpty()
-                ? program.retry(() -> placement.group(storeAddress), StoreException.class, status)
+                ? program.retry(() -> placement.group(cassandra.keyspace(storeAddress)), StoreException.class, status)
                 : givenGroup;
-        if (store == null || group == null) {
+        if (group == null) {
             return;
         }
         var plan = new Sink.Plan(
@@ -83,7 +88,7 @@ public final class SinkProgram {
                 maxInFlight,
                 Runtime.getRuntime().maxMemory() / 4,
                 mapper);
-        var started = new Sink(plan, program.closeAtEnd(store), InstantSource.system(), status);
+        var started = new Sink(plan, store, InstantSource.system(), status);
         var letters = new LettersApi(topicAddress, store, store.watchTables(), mapper(settings, topicAddress));
         running = new Running(started, topics, store, letters);
         program.onStop(started::stop);

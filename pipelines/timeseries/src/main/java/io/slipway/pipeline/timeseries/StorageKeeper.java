@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries;
 
-import io.slipway.pipeline.timeseries.cassandra.InstallationTable;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.chunks.Conversion;
 import io.slipway.pipeline.timeseries.chunks.StorageFormat;
@@ -30,7 +29,6 @@ final class StorageKeeper {
     private final String wanted;
     private final Duration compactAfter;
     private final Duration keepReplaced;
-    private volatile boolean created;
     private volatile boolean onlyRows;
     private volatile @Nullable PointStore store;
     private volatile List<String> warnings = List.of();
@@ -46,16 +44,14 @@ final class StorageKeeper {
         keepReplaced = Duration.ofSeconds(settings.number("KEEP_REPLACED_SECONDS", 3600, 0, 7 * 86_400));
     }
 
-    /** To be called before each attempt to migrate. */
-    void beforeMigration(InstallationTable table) {
-        if (!table.isMigrated()) {
-            created = true;
-        }
+    /** The format of a new keyspace. */
+    StorageFormat format() {
+        return wanted.equals("rows") ? StorageFormat.ROWS : StorageFormat.CHUNKS;
     }
 
-    /** Converts a keyspace that this process has created. Others may be writing to it already. Can be repeated. */
+    /** Converts the keyspace if the settings ask for it. Others may be writing to it already. Can be repeated. */
     PointStore prepare(PointStore points) {
-        if (wanted.equals("convert") || (wanted.equals("chunks") && created)) {
+        if (wanted.equals("convert")) {
             Conversion conversion = points.conversion();
             conversion.copy((done, total) -> {});
             conversion.verify((done, total) -> {});

@@ -42,6 +42,15 @@ class TimeseriesPackageTest {
         assertThat(rules.path("cmd").asText()).contains("-Xmx192m");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theOtherAppsStartTogetherWithSchemaWhichAnswersForThem(int index) throws IOException {
+        JsonNode app = app(index, "{'service':{'name':'shop/ts'}}");
+
+        assertThat(app.has("dependencies")).isFalse();
+        assertThat(app.at("/labels/SLIPWAY_NEEDS_APPS").asText()).matches(".*,/?shop/ts/schema");
+    }
+
     /** The name of the page would hide any below it. */
     @Test
     void theSinkHasANameBesideThatOfThePage() throws IOException {

@@ -1,19 +1,18 @@
 package io.slipway.pipeline.timeseries.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/**
- * Creates the keyspace, and provides a lease on it so that only one migrator works at a time. Throws
- * {@link StoreException}s. Not thread-safe.
- */
+/** A connection for a keyspace, which can create it and its tables. Throws {@link StoreException}s. Thread-safe. */
 public final class Keyspace implements AutoCloseable {
-    /** The duration of a lease unless it is released. */
-    public static final Duration LEASE = Duration.ofMinutes(5);
-
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final CqlSession session;
@@ -39,18 +38,19 @@ public final class Keyspace implements AutoCloseable {
         long nodes = session.getMetadata().getNodes().values().stream()
                 .filter(node -> address.datacenter().equals(node.getDatacenter()))
                 .count();
-        boolean exists = session.getMetadata().getKeyspace(address.keyspace()).isPresent();
-        if (!exists && nodes < replicas) {
+        if (nodes < replicas && !finds("SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = '%s'")) {
             throw new StoreException(
                     StoreException.Kind.RETRY,
                     "keyspace " + address.keyspace() + " needs " + replicas + " nodes for its replicas, but"
                             + " Cassandra has only " + nodes + " in " + address.datacenter() + " yet",
                     new IllegalStateException("too few nodes"));
         }
-        run("CREATE KEYSPACE IF NOT EXISTS " + address.keyspace()
-                + " WITH replication = {'class': 'NetworkTopologyStrategy', '" + address.datacenter() + "': " + replicas
-                + "}");
-        run("CREATE TABLE IF NOT EXISTS " + address.keyspace() + ".migrator (name text PRIMARY KEY, holder text)");
+        change(
+                List.of(
+                        "CREATE KEYSPACE IF NOT EXISTS %s WITH replication = {'class': 'NetworkTopologyStrategy', '"
+                                + address.datacenter() + "': " + replicas + "}",
+                        "CREATE TABLE IF NOT EXISTS %s.migrator (name text PRIMARY KEY, holder text)"),
+                cql -> {});
     }
 
     /** Who uses a keyspace of this Cassandra, over the same connection. */
@@ -58,23 +58,43 @@ public final class Keyspace implements AutoCloseable {
         return new InstallationTable(session, keyspace);
     }
 
-    /** Acquires the lease for {@code holder}. Returns false if another one has it. */
-    public boolean lease(String holder) {
+    /** Who uses this keyspace. */
+    public InstallationTable installations() {
+        return installations(address.keyspace());
+    }
+
+    public StoreAddress address() {
+        return address;
+    }
+
+    /** The names of its tables. */
+    public Set<String> tables() {
+        return run("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '%s'").all().stream()
+                .map(row -> Objects.requireNonNull(row.getString(0)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a query finds anything. It has the name of the keyspace as {@code %s}. */
+    public boolean finds(String cql) {
+        return run(cql).one() != null;
+    }
+
+    /** Runs statements, which have the name of the keyspace as {@code %s}, and calls {@code before} for each. */
+    public void change(List<String> statements, Consumer<String> before) {
+        // Otherwise the driver waits a second after each change of a table, and then reads all tables of all keyspaces.
+        session.setSchemaMetadataEnabled(false);
         try {
-            var result = session.execute(statement("INSERT INTO " + address.keyspace()
-                    + ".migrator (name, holder) VALUES ('schema', '" + holder + "') IF NOT EXISTS USING TTL "
-                    + LEASE.toSeconds()));
-            return result.wasApplied()
-                    || Objects.equals(
-                            holder, Objects.requireNonNull(result.one()).getString("holder"));
-        } catch (RuntimeException e) {
-            throw Connection.failure("cannot acquire the lease on keyspace " + address.keyspace(), e);
+            for (String cql : statements) {
+                before.accept(cql);
+                run(cql);
+            }
+        } finally {
+            session.setSchemaMetadataEnabled(null);
         }
     }
 
-    /** Releases the lease if {@code holder} still has it. */
-    public void release(String holder) {
-        run("DELETE FROM " + address.keyspace() + ".migrator WHERE name = 'schema' IF holder = '" + holder + "'");
+    CqlSession session() {
+        return session;
     }
 
     @Override
@@ -82,11 +102,12 @@ public final class Keyspace implements AutoCloseable {
         session.close();
     }
 
-    private void run(String cql) {
+    ResultSet run(String cql) {
+        String named = cql.replace("%s", address.keyspace());
         try {
-            session.execute(statement(cql));
+            return session.execute(statement(named));
         } catch (RuntimeException e) {
-            throw Connection.failure("cannot run " + cql, e);
+            throw Connection.failure("cannot run " + named, e);
         }
     }
 

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 public final class PointStore implements Store, AutoCloseable {
     private final CqlSession session;
     private final String keyspace;
+    private final boolean ownsSession;
     private final RollupStore rollups;
     private final SinkReports sinkReports;
     private final FuturePoints future = new FuturePoints(InstantSource.system());
@@ -41,7 +42,8 @@ public final class PointStore implements Store, AutoCloseable {
     private final ConvertibleStorage storage;
     private final ExecutorService compactions = Executors.newSingleThreadExecutor(Daemons.named("compaction"));
 
-    private PointStore(CqlSession session, String keyspace) {
+    private PointStore(CqlSession session, String keyspace, boolean ownsSession) {
+        this.ownsSession = ownsSession;
         this.session = session;
         this.keyspace = keyspace;
         var cql = new Cql(session, keyspace);
@@ -72,31 +74,33 @@ public final class PointStore implements Store, AutoCloseable {
     public static PointStore open(StoreAddress address) {
         CqlSession session = Connection.open(address);
         try {
-            return new PointStore(session, address.keyspace());
+            return new PointStore(session, address.keyspace(), true);
         } catch (RuntimeException e) {
             session.close();
             throw Connection.failure("keyspace " + address.keyspace() + " at " + address.nodes(), e);
         }
     }
 
-    /** Connects for writing, after {@code migration} if the keyspace has the tables of an earlier release. */
-    public static PointStore open(StoreAddress address, Runnable migration) {
-        PointStore store = open(address);
-        try {
+    /**
+     * Opens it for writing, over a connection that stays the caller's.
+     *
+     * @param migration is run first if the keyspace has the tables of an earlier release
+     * @throws StoreException if no node responds or the tables do not exist
+     */
+    public static PointStore open(Keyspace keyspace, Runnable migration) {
+        String name = keyspace.address().keyspace();
+        Set<String> tables = keyspace.tables();
+        if (tables.contains("tags") && !tables.contains("storage")) {
+            migration.run();
+        }
+        return convertErrors("keyspace " + keyspace.address(), () -> {
+            var store = new PointStore(keyspace.session(), name, false);
             if (!store.tables.exist()) {
-                migration.run();
-                store.close();
-                store = open(address);
-            }
-            if (!store.tables.exist()) {
-                throw StoreException.retry("another program is adding tables to keyspace " + address.keyspace());
+                throw StoreException.retry("another program is adding tables to keyspace " + name);
             }
             store.layouts(); // cannot fail after its first success
             return store;
-        } catch (RuntimeException e) {
-            store.close();
-            throw Connection.failure("keyspace " + address.keyspace() + " at " + address.nodes(), e);
-        }
+        });
     }
 
     @Override
@@ -199,7 +203,9 @@ public final class PointStore implements Store, AutoCloseable {
     @Override
     public void close() {
         compactions.shutdownNow();
-        session.close();
+        if (ownsSession) {
+            session.close();
+        }
     }
 
     private static <T> T convertErrors(String action, Supplier<T> work) {

@@ -26,6 +26,7 @@ public final class ClusterPipelines {
     private static final String GROUP = "SLIPWAY_PACKAGE_GROUP";
     static final String OWN_NAME = "MARATHON_APP_LABEL_" + GROUP;
     private static final Pattern CASSANDRA = Pattern.compile("Endpoints /?(\\S+) cql");
+    private static final int MAX_COPIES = 3;
 
     private final Map<String, String> environment;
     private final HttpClient http = WebClient.plain().build();
@@ -109,6 +110,21 @@ public final class ClusterPipelines {
                         + task.path("ports").path(port).asText())
                 .reduce((some, next) -> some + "," + next)
                 .orElseThrow(() -> new IllegalStateException("no task of " + kafka + " has a port named broker"));
+    }
+
+    /**
+     * The replication factor for a keyspace in this app: a copy on each node, but at most three.
+     *
+     * @throws StoreException if the cluster does not answer, or the app has no instances
+     */
+    public int copies(String cassandra) {
+        int nodes = get("/v2/apps/" + cassandra.replaceFirst("^/", ""), "find the app " + cassandra)
+                .at("/app/instances")
+                .asInt();
+        if (nodes == 0) {
+            throw StoreException.retry("the app " + cassandra + " has no instances");
+        }
+        return Math.min(MAX_COPIES, nodes);
     }
 
     /** That of the masters' log. Throws a {@link StoreException} if the cluster does not answer. */

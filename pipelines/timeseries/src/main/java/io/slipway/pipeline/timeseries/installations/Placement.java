@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.installations;
 
+import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.InstallationTable;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
@@ -63,12 +64,14 @@ public record Placement(String name, StoreAddress given, boolean ownKeyspace, bo
      *
      * @throws StoreException until the schema program has chosen
      */
+    public StoreAddress store(Cassandra cassandra) {
+        return ownKeyspace ? recorded(cassandra.keyspace(own())).orElseThrow(this::notCreated) : given;
+    }
+
+    /** As {@link #store(Cassandra)}, with a connection of its own if it needs one. */
     public StoreAddress store() {
-        if (!ownKeyspace) {
-            return given;
-        }
-        try (Keyspace cassandra = Keyspace.open(given)) {
-            return recorded(cassandra).orElseThrow(this::notCreated);
+        try (var cassandra = new Cassandra()) {
+            return store(cassandra);
         }
     }
 
@@ -77,17 +80,16 @@ public record Placement(String name, StoreAddress given, boolean ownKeyspace, bo
      *
      * @throws StoreException until the keyspace has its tables
      */
-    public String group(StoreAddress store) {
-        if (!ownGroup || store.keyspace().equals(DEFAULT)) {
+    public String group(Keyspace keyspace) {
+        String store = keyspace.address().keyspace();
+        if (!ownGroup || store.equals(DEFAULT)) {
             return DEFAULT_GROUP;
         }
-        try (Keyspace cassandra = Keyspace.open(store)) {
-            InstallationTable table = cassandra.installations(store.keyspace());
-            if (!table.isMigrated()) {
-                throw notCreated();
-            }
-            return table.isSeparate() ? DEFAULT_GROUP + "-" + store.keyspace() : DEFAULT_GROUP;
+        InstallationTable table = keyspace.installations();
+        if (!table.isMigrated()) {
+            throw notCreated();
         }
+        return table.isSeparate() ? DEFAULT_GROUP + "-" + store : DEFAULT_GROUP;
     }
 
     private StoreException notCreated() {

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.installations;
 
+import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.InstallationTable;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
@@ -47,20 +48,19 @@ public final class Registration {
      *
      * @param topicWasRead whether a sink has ever read the installation's topic; only asked if that matters
      */
-    public StoreAddress choose(BooleanSupplier topicWasRead) {
+    public StoreAddress choose(Cassandra cassandra, BooleanSupplier topicWasRead) {
         if (!placement.ownKeyspace()) {
             return placement.given();
         }
-        try (Keyspace cassandra = Keyspace.open(placement.given())) {
-            InstallationTable common = cassandra.installations(placement.given().keyspace());
-            return placement.recorded(cassandra).orElseGet(() -> {
-                boolean returns = common.isMigrated()
-                        && !common.isSeparate()
-                        && !isTopicOfAnother(common)
-                        && topicWasRead.getAsBoolean();
-                return returns ? placement.given() : placement.own();
-            });
-        }
+        Keyspace own = cassandra.keyspace(placement.own());
+        InstallationTable common = own.installations(placement.given().keyspace());
+        return placement.recorded(own).orElseGet(() -> {
+            boolean returns = common.isMigrated()
+                    && !common.isSeparate()
+                    && !isTopicOfAnother(common)
+                    && topicWasRead.getAsBoolean();
+            return returns ? placement.given() : placement.own();
+        });
     }
 
     private boolean isTopicOfAnother(InstallationTable common) {

@@ -1,9 +1,11 @@
 package io.slipway.pipeline.timeseries.schema;
 
-import io.slipway.pipeline.timeseries.cassandra.InstallationTable;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.cassandra.Lease;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import java.util.Arrays;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
@@ -12,15 +14,17 @@ import org.flywaydb.core.api.output.MigrateResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Migrates a keyspace to the newest version of the tables. Also creates the keyspace and prevents concurrent
- * migrations, which Flyway does not do for Cassandra. Not thread-safe.
+ * Brings a keyspace to the newest version of the tables: a new one by its {@link Baseline}, others with Flyway. Also
+ * creates the keyspace and prevents concurrent migrations, which Flyway does not do for Cassandra. Not thread-safe.
  */
 public final class Migrator {
     private static final String MIGRATIONS = "classpath:io/slipway/pipeline/timeseries/schema";
 
+    private final Keyspace keyspace;
     private final StoreAddress address;
     private final int replicas;
-    private final String holder;
+    private final StorageFormat format;
+    private final String holder = UUID.randomUUID().toString();
 
     /**
      * The result of a migration.
@@ -32,12 +36,13 @@ public final class Migrator {
 
     /**
      * @param replicas the replication factor if the keyspace has to be created
-     * @param holder a unique name of this migrator
+     * @param format that of a new keyspace
      */
-    public Migrator(StoreAddress address, int replicas, String holder) {
-        this.address = address;
+    public Migrator(Keyspace keyspace, int replicas, StorageFormat format) {
+        this.keyspace = keyspace;
+        address = keyspace.address();
         this.replicas = replicas;
-        this.holder = holder;
+        this.format = format;
     }
 
     /**
@@ -47,22 +52,31 @@ public final class Migrator {
      * @throws FlywayException if a migration fails
      */
     public @Nullable Outcome migrate() {
-        return migrate(table -> {});
+        return migrate(() -> {}, cql -> {});
     }
 
-    /** As {@link #migrate()}, but calls {@code first} when it has the lease. */
-    public @Nullable Outcome migrate(Consumer<InstallationTable> first) {
-        try (Keyspace keyspace = Keyspace.open(address)) {
-            keyspace.create(replicas);
-            if (!keyspace.lease(holder)) {
+    /**
+     * As {@link #migrate()}.
+     *
+     * @param first is called when it has the lease
+     * @param step is called before each statement that sets up a new keyspace
+     */
+    public @Nullable Outcome migrate(Runnable first, Consumer<String> step) {
+        keyspace.create(replicas);
+        try (Lease lease = Lease.acquire(keyspace, holder)) {
+            if (lease == null) {
                 return null;
             }
-            try {
-                first.accept(keyspace.installations(address.keyspace()));
-                return flyway();
-            } finally {
-                keyspace.release(holder);
+            first.run();
+            var baseline = new Baseline(keyspace);
+            if (baseline.isReached()) {
+                return new Outcome(0, Baseline.VERSION);
             }
+            if (!baseline.applies()) {
+                return flyway();
+            }
+            keyspace.change(baseline.statements(format), step.andThen(cql -> lease.renew()));
+            return new Outcome(Baseline.SCRIPTS.size(), Baseline.VERSION);
         }
     }
 

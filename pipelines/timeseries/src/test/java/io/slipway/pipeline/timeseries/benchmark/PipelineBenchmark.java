@@ -1,7 +1,9 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
@@ -92,7 +94,9 @@ public final class PipelineBenchmark {
                 new String[] {"--cassandra-contact-points", cassandra, "--cassandra-keyspace", name}, Map.of());
         StoreAddress store = StoreAddress.from(settings);
         settings.check();
-        new Migrator(store, 1, "benchmark").migrate();
+        try (Keyspace keyspace = Keyspace.open(store)) {
+            new Migrator(keyspace, 1, StorageFormat.ROWS).migrate();
+        }
         return store;
     }
 

@@ -7,6 +7,7 @@ import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Layout;
@@ -53,7 +54,9 @@ class PointStoreTest {
             assertThat(points(unmigrated, "crimes")).hasSize(1);
         }
 
-        try (PointStore store = PointStore.open(address, () -> new Migrator(address, 1, "test").migrate())) {
+        try (Keyspace keyspace = Keyspace.open(address);
+                PointStore store = PointStore.open(keyspace, new Migrator(keyspace, 1, StorageFormat.CHUNKS)::migrate)) {
+            assertThat(store.storage().format()).isEqualTo(StorageFormat.ROWS);
             assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
             new PointWriter(store).write(List.of(point("crimes", "district=008,id=7,type=THEFT", 5)));
             assertThat(points(store, "crimes")).hasSize(1);

@@ -13,12 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Whether a client that blocks the restore of a volume makes an exception now. A dependency with the same label can
- * answer for it. Blocks while it asks. Thread-safe.
+ * Whether a client that blocks the restore of a volume makes an exception now. An app with the same label that it
+ * depends on or needs can answer for it. Blocks while it asks. Thread-safe.
  */
 public record RestoreConsent(Function<PathId, CompletableFuture<Optional<AppView>>> apps, NodeCalls nodes)
         implements Predicate<PathId> {
     private static final Label BLOCKS_RESTORE = Labels.named("SLIPWAY_BLOCKS_RESTORE");
+    private static final Label NEEDS_APPS = Labels.named("SLIPWAY_NEEDS_APPS");
 
     @Override
     public boolean test(PathId client) {
@@ -26,8 +27,11 @@ public record RestoreConsent(Function<PathId, CompletableFuture<Optional<AppView
     }
 
     private Stream<AppView> withDependencies(AppView client) {
-        return Stream.concat(
-                        Stream.of(client), client.app().dependencies().stream().flatMap(this::find))
+        Stream<PathId> needed = Stream.of(NEEDS_APPS.in(client.app().labels()).split(","))
+                .filter(id -> !id.isBlank())
+                .map(id -> PathId.absolute(id.strip()));
+        Stream<PathId> others = Stream.concat(client.app().dependencies().stream(), needed);
+        return Stream.concat(Stream.of(client), others.flatMap(this::find))
                 .filter(one -> blockedBy(one).equals(blockedBy(client)));
     }
 

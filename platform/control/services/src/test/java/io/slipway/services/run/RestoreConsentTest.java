@@ -45,6 +45,18 @@ class RestoreConsentTest {
                 .rejects(add("/independent", "/db", List.of()), add("/elsewhere", "/other-db", List.of(), schema));
     }
 
+    @Test
+    void soDoesAnAppThatTheClientNeeds() {
+        assertThat(answering(200, YES))
+                .accepts(needing("/sink", "/db", "/kafka, schema"))
+                .rejects(needing("/other", "/db", "/kafka,,not an id"), needing("/elsewhere", "/other-db", "/schema"));
+    }
+
+    private PathId needing(String id, String store, String needs) {
+        Map<String, String> labels = Map.of("SLIPWAY_BLOCKS_RESTORE", store, "SLIPWAY_NEEDS_APPS", needs);
+        return add(AppDefinition.of(PathId.absolute(id)).labels(labels).build(), List.of());
+    }
+
     private RestoreConsent answering(int status, String body) {
         var node = new LoopbackTransport(request -> {
             assertThat(request.path()).isEqualTo("/questions/may-restore");
@@ -59,6 +71,10 @@ class RestoreConsentTest {
                 .labels(Map.of("SLIPWAY_BLOCKS_RESTORE", store))
                 .dependencies(List.of(dependencies))
                 .build();
+        return add(app, members);
+    }
+
+    private PathId add(AppDefinition app, List<AppView.Member> members) {
         apps.put(app.id(), new AppView(app, List.of(app), members, "", false, Optional.empty(), Optional.empty(), "f"));
         return app.id();
     }
