@@ -43,7 +43,7 @@ class PackageSourcesTest {
         return PackageSource.all();
     }
 
-    private static List<AppDefinition> accepted(ObjectNode json) {
+    static List<AppDefinition> accepted(ObjectNode json) {
         AppRequests requests = new AppRequests();
         List<AppDefinition> apps;
         if (Rendering.isGroup(json)) {

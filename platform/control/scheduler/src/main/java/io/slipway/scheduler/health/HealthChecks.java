@@ -5,8 +5,10 @@ import io.slipway.marathonapi.AppHealthCheck.Protocol;
 import io.slipway.mesosapi.HealthCheck;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Converts a task's health checks to those of its agent. The agent runs checks of every kind, so that neither the
@@ -15,19 +17,45 @@ import java.util.Optional;
  * @see <a href="https://mesosphere.github.io/marathon/docs/health-checks.html">Marathon: health checks</a>
  */
 public final class HealthChecks {
+    /**
+     * The least time that a task of Slipway's own packages gets for its start. On a busy machine that takes many times
+     * as long as usual, and a new task would begin it again. One that hangs is reported as a problem before this ends.
+     */
+    public static final Duration PACKAGE_START = Duration.ofMinutes(30);
+
+    /** By name, because released definitions cannot get a label. The authors of other packages set their own times. */
+    private static final Set<String> OWN_PACKAGES = Set.of(
+            "cassandra",
+            "edge",
+            "hudson",
+            "jenkins",
+            "jenkins-agents",
+            "kafka",
+            "kafka-connect",
+            "kairosdb",
+            "monitoring",
+            "postgresql",
+            "registry",
+            "spark",
+            "spark-connect",
+            "timeseries");
+
     private HealthChecks() {}
 
     /**
      * Returns all health checks of a task as one check for the agent; empty when it has none.
      *
+     * @param labels those of the task
      * @param ports for each port of the task, the number at which the agent reaches it
      */
-    public static Optional<HealthCheck> of(List<AppHealthCheck> checks, List<Integer> ports) {
+    public static Optional<HealthCheck> of(
+            List<AppHealthCheck> checks, Map<String, String> labels, List<Integer> ports) {
+        boolean ownPackage = OWN_PACKAGES.contains(labels.getOrDefault("DCOS_PACKAGE_NAME", ""));
         HealthCheck all = null;
         for (int i = checks.size() - 1; i >= 0; i--) { // agents of earlier versions run only the first
             AppHealthCheck check = checks.get(i);
             if (hasTarget(check, ports)) {
-                all = of(check, ports).and(all);
+                all = of(check, ownPackage, ports).and(all);
             }
         }
         return Optional.ofNullable(all);
@@ -40,15 +68,23 @@ public final class HealthChecks {
                 || Objects.requireNonNullElse(check.portIndex(), 0) < ports.size();
     }
 
-    private static HealthCheck of(AppHealthCheck check, List<Integer> ports) {
+    private static HealthCheck of(AppHealthCheck check, boolean ownPackage, List<Integer> ports) {
         Duration delay = isOfMesos(check) ? Duration.ofSeconds(check.delaySeconds()) : Duration.ZERO;
         return new HealthCheck(
                 probe(check, ports),
                 delay,
                 Duration.ofSeconds(check.intervalSeconds()),
                 Duration.ofSeconds(check.timeoutSeconds()),
-                Duration.ofSeconds(check.gracePeriodSeconds()),
+                ownPackage ? graceOfPackage(check) : Duration.ofSeconds(check.gracePeriodSeconds()),
                 maxFailures(check));
+    }
+
+    /** A check that cannot kill its task so early stays as it is: PostgreSQL's only reports. */
+    private static Duration graceOfPackage(AppHealthCheck check) {
+        Duration grace = Duration.ofSeconds(check.gracePeriodSeconds());
+        int failures = maxFailures(check);
+        Duration earliestKill = grace.plusSeconds((failures - 1L) * check.intervalSeconds());
+        return failures > 0 && earliestKill.compareTo(PACKAGE_START) < 0 ? PACKAGE_START : grace;
     }
 
     private static HealthCheck.Probe probe(AppHealthCheck check, List<Integer> ports) {

@@ -84,7 +84,7 @@ final class ContainerTasks {
                 own.resources,
                 command(spec, ports, own.id),
                 own.volumes,
-                HealthChecks.of(container.checks().health(), reachable).orElse(null),
+                HealthChecks.of(container.checks().health(), labels, reachable).orElse(null),
                 killPolicy,
                 own.ports.isEmpty() ? portless : discovery(own.ports),
                 labels,
