@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Every command that the README and the guide show, in their order and unchanged except for the port of the front door.
  * A block that starts with {@code ./slipway up} runs on while the later ones do, as in a terminal of its own, until the
- * next of its kind. {@code ./slipway test} is what runs this test.
+ * next of its kind. {@code ./slipway test} runs tests itself, and {@link PipelineSystemTest} runs the demo.
  */
 @SystemTest(part = Part.SERVICES, seconds = 240, defaultPorts = true)
 @Needs(Need.CURL)
@@ -78,7 +78,6 @@ class DocumentedCommandsSystemTest {
                 }
             }
         }
-        tests.add(1, DynamicTest.dynamicTest("./slipway demo --stop", () -> run("./slipway demo --stop\n")));
         assertThat(tests).hasSizeGreaterThan(8);
         return tests.stream();
     }
@@ -88,7 +87,10 @@ class DocumentedCommandsSystemTest {
         Matcher matcher = BLOCK.matcher(text);
         while (matcher.find()) {
             String block = COMMENT.matcher(matcher.group(1)).replaceAll("");
-            blocks.add(block.replace("./slipway test\n", ""));
+            String rest = block.replace("./slipway test\n", "").replace("./slipway demo\n", "");
+            if (!rest.isEmpty()) {
+                blocks.add(rest);
+            }
         }
         return blocks;
     }

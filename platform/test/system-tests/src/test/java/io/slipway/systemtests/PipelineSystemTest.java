@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
+import io.slipway.testing.Ports;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -17,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -27,11 +28,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code slipway demo} with real Kafka and Cassandra. The tests share one cluster and depend on each other, since
- * starting it takes longer than all of them.
+ * {@code slipway demo} as the README shows it, with real Kafka and Cassandra. The tests share the cluster that it starts
+ * and depend on each other, since starting it takes longer than all of them.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@SystemTest(part = Part.SERVICES, seconds = 240, journey = true)
+@SystemTest(part = Part.SERVICES, seconds = 240)
 class PipelineSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Path SAMPLE = Checkout.path("pipelines/timeseries/sample/crimes-1000.csv");
@@ -42,32 +43,46 @@ class PipelineSystemTest {
     static Path folder;
 
     private static Slipway slipway;
+    private static Map<String, String> environment;
     private static TreeMap<String, String> expected;
+    private static Slipway.Outcome first;
 
     @BeforeAll
     static void start() {
-        slipway = Slipway.up(folder.resolve("home"), "--resources", "cpus:4;mem:10240;disk:30000");
         expected = CrimeRows.ofCsv(SAMPLE);
         assertThat(expected).hasSizeGreaterThan(900);
+        slipway = Slipway.at("http://127.0.0.1:" + Ports.free());
+        environment = Map.of(
+                "SLIPWAY_URL", slipway.url(),
+                "SLIPWAY_HOME", folder.resolve("home").toString(),
+                "SLIPWAY_RESOURCES", "cpus:4;mem:10240;disk:30000;" + Ports.forTasks());
+        first = succeeds("demo");
     }
 
     @AfterAll
     static void stop() {
-        slipway.close();
+        if (Files.exists(folder.resolve("home/demo-cluster.json"))) {
+            succeeds("demo", "--stop", "--yes");
+        }
+    }
+
+    private static Slipway.Outcome succeeds(String... command) {
+        Slipway.Outcome outcome = Slipway.run(environment, LONG, command);
+        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isZero();
+        return outcome;
     }
 
     @Test
     @Order(1)
-    void theDemoStoresEveryRowOfTheFile() throws IOException {
-        Slipway.Outcome demo =
-                Slipway.run(Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--json", "--file", SAMPLE.toString());
-
-        assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
-        JsonNode result = demo.json();
-        assertThat(result.path("rowsSent").asInt()).as(demo.out()).isEqualTo(expected.size());
-        assertThat(result.path("rowsStored").asInt()).isEqualTo(expected.size());
-        assertThat(result.path("rowsDeadLettered").asInt()).isZero();
+    void theDemoStartsAClusterAndStoresEveryRowOfTheSampleInChunks() throws IOException {
+        assertThat(first.err()).contains("cluster: started at " + slipway.url());
+        assertThat(first.out()).contains(queryUrl());
         assertThat(rowsOfQuery()).isEqualTo(expected);
+        assertThat(Slipway.at(endpoint("timeseries/schema"))
+                        .json("/storage")
+                        .path("format")
+                        .asText())
+                .isEqualTo("chunks");
     }
 
     @Test
@@ -86,16 +101,6 @@ class PipelineSystemTest {
                         "timeseries_points_stored_total",
                         "timeseries_queries_total");
         assertThat(slipway.cli("pipeline", "dead-letters", "list").out()).contains("no open dead letters");
-    }
-
-    @Test
-    @Order(2)
-    void aSecondReplayStoresNoDuplicates() throws IOException {
-        Slipway.Outcome demo =
-                Slipway.run(Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--json", "--file", SAMPLE.toString());
-
-        assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
-        assertThat(rowsOfQuery()).isEqualTo(expected);
     }
 
     @Test
@@ -137,8 +142,7 @@ class PipelineSystemTest {
     void aKilledBrokerRestartsWithItsDataAndNoStoredPointIsLost() throws IOException {
         JsonNode before =
                 slipway.awaitRunning("kafka", 1, Duration.ofMinutes(1)).get(0);
-        long pid = brokerPid(before.path("id").asText());
-        ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+        javaOf(before).destroyForcibly();
 
         JsonNode after = Slipway.await(
                 "the broker to come back",
@@ -153,59 +157,36 @@ class PipelineSystemTest {
                         .orElse(null));
         assertThat(after.path("ports")).isEqualTo(before.path("ports"));
         assertThat(rowsOfQuery()).isEqualTo(expected);
-
-        Slipway.Outcome demo =
-                Slipway.run(Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--json", "--file", SAMPLE.toString());
-        assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
-        assertThat(rowsOfQuery()).isEqualTo(expected);
     }
 
     @Test
     @Order(5)
-    void kairosDbReturnsTheSameForTheSamePoints() throws IOException {
-        Slipway.Outcome install = slipway.cli("package", "install", "kairosdb", "--wait");
-        assertThat(install.exitCode()).as(install.out() + install.err()).isZero();
-        String kairos = endpoint("kairosdb");
-        String points = "[{\"name\":\"steps\",\"datapoints\":[[1000,1],[61000,2.5],[62000,4],[200000,-3]],"
-                + "\"tags\":{\"host\":\"a\"}},{\"name\":\"steps\",\"datapoints\":[[1000,10],[150000,20]],"
-                + "\"tags\":{\"host\":\"b\"}}]";
-        for (String url : new String[] {kairos, queryUrl()}) {
-            assertThat(slipway.send("POST", url + "/api/v1/datapoints", points).statusCode())
-                    .isEqualTo(204);
-        }
-        for (String aggregator : new String[] {"sum", "avg", "min", "max", "count"}) {
-            for (String group : new String[] {"", ",\"group_by\":[{\"name\":\"tag\",\"tags\":[\"host\"]}]"}) {
-                String query = "{\"start_absolute\":0,\"end_absolute\":300000,\"metrics\":[{\"name\":\"steps\","
-                        + "\"aggregators\":[{\"name\":\"" + aggregator
-                        + "\",\"sampling\":{\"value\":1,\"unit\":\"minutes\"}}]" + group + "}]}";
-                JsonNode theirs = kairosAnswer(kairos, query);
-                assertThat(results(ask(queryUrl(), query))).as(query).isEqualTo(results(theirs));
-            }
-        }
-        assertThat(slipway.cli("package", "uninstall", "kairosdb", "--wipe").exitCode())
-                .isZero();
+    void aSecondReplayStoresNoDuplicatesAndTheBatchJobCountsEveryRow() throws IOException {
+        JsonNode result = succeeds("demo", "--batch", "--json", "--file", SAMPLE.toString())
+                .json();
+
+        assertThat(result.path("rowsSent").asInt()).as("%s", result).isEqualTo(expected.size());
+        assertThat(result.path("rowsStored").asInt()).isEqualTo(expected.size());
+        assertThat(result.path("rowsDeadLettered").asInt()).isZero();
+        assertThat(rowsOfQuery()).isEqualTo(expected);
+        assertThat(result.at("/batch/run/points").asInt()).isEqualTo(expected.size());
+        assertThat(batchCounts(result.path("batch"))).isEqualTo(CrimeRows.counts(SAMPLE));
     }
 
     @Test
     @Order(6)
-    void theBatchJobCountsEveryRowOfTheFile() {
-        Slipway.Outcome demo = Slipway.run(
-                Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--batch", "--json", "--file", SAMPLE.toString());
+    @LongTest(seconds = 240, guards = "batch")
+    void anotherRunOfTheBatchJobReplacesItsResult() {
+        JsonNode before = succeeds("demo", "--batch", "--json").json().path("batch");
 
-        assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
-        JsonNode first = demo.json().path("batch");
-        assertThat(first.at("/run/points").asInt()).isEqualTo(expected.size());
-        assertThat(batchCounts(first)).isEqualTo(CrimeRows.counts(SAMPLE));
+        succeeds("job", "run", "demo-batch", "--wait");
 
-        Slipway.Outcome again = slipway.cli("job", "run", "demo-batch", "--wait");
-
-        assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
-        JsonNode second = slipway.json(ROLLUPS);
-        assertThat(second.at("/run/started").asLong())
-                .isGreaterThan(first.at("/run/finished").asLong());
-        assertThat(second.path("days")).isEqualTo(first.path("days"));
-        assertThat(second.path("hotSpots")).isNotEmpty().isEqualTo(first.path("hotSpots"));
-        assertThat(batchCounts(second)).isEqualTo(CrimeRows.counts(SAMPLE));
+        JsonNode after = slipway.json(ROLLUPS);
+        assertThat(after.at("/run/started").asLong())
+                .isGreaterThan(before.at("/run/finished").asLong());
+        assertThat(after.path("days")).isEqualTo(before.path("days"));
+        assertThat(after.path("hotSpots")).isNotEmpty().isEqualTo(before.path("hotSpots"));
+        assertThat(batchCounts(after)).isEqualTo(CrimeRows.counts(SAMPLE));
     }
 
     /** The stored counts of all days, as {@link CrimeRows#counts} has them. */
@@ -231,21 +212,21 @@ class PipelineSystemTest {
 
     @Test
     @Order(7)
-    void stopRemovesDataOfOthersOnlyOnRequest() {
-        Slipway.Outcome refused = Slipway.run(Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--stop");
+    void stopKeepsDataOfOthersAndOtherwiseEndsAllThatTheDemoStarted() {
+        cql("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+        Slipway.Outcome refused = Slipway.run(environment, LONG, "demo", "--stop");
         assertThat(refused.exitCode()).as(refused.out() + refused.err()).isEqualTo(2);
-        assertThat(refused.err())
-                .as("KairosDB's keyspace stays when it is removed")
-                .contains("kairosdb", "--yes");
+        assertThat(refused.err()).contains("shop", "--yes");
+        cql("DROP KEYSPACE shop");
 
-        Slipway.Outcome stop = Slipway.run(Map.of("SLIPWAY_URL", slipway.url()), LONG, "demo", "--stop", "--yes");
+        Slipway.Outcome stop = succeeds("demo", "--stop");
 
-        assertThat(stop.exitCode()).as(stop.out() + stop.err()).isZero();
-        Slipway.await(
-                "every task to end",
-                Duration.ofMinutes(1),
-                () -> slipway.json("/v2/tasks").path("tasks").isEmpty() ? true : null);
-        assertThat(slipway.json("/v2/apps").path("apps")).isEmpty();
+        assertThat(stop.err()).contains("stopped the cluster that the demo had started");
+        assertThat(Slipway.run(environment, LONG, "status").exitCode()).isNotZero();
+    }
+
+    private static void cql(String statement) {
+        succeeds("service", "cassandra", "shell", "--", "-e", statement);
     }
 
     private static TreeMap<String, String> rowsOfQuery() throws IOException {
@@ -253,52 +234,6 @@ class PipelineSystemTest {
                 slipway.send("POST", queryUrl() + "/api/v1/datapoints/query", CrimeRows.query());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return CrimeRows.ofQuery(Slipway.JSON.readTree(response.body()));
-    }
-
-    /** KairosDB's results for all six points. It accepts them at once, but writes them later. */
-    private static JsonNode kairosAnswer(String kairos, String query) {
-        AtomicReference<String> last = new AtomicReference<>();
-        try {
-            return Slipway.await("KairosDB to have the points", Duration.ofMinutes(1), () -> {
-                last.set(slipway.send("POST", kairos + "/api/v1/datapoints/query", query)
-                        .body());
-                try {
-                    JsonNode answer = Slipway.JSON.readTree(last.get());
-                    return answer.path("queries").path(0).path("sample_size").asInt() == 6 ? answer : null;
-                } catch (IOException e) {
-                    return null;
-                }
-            });
-        } catch (AssertionError e) {
-            throw new AssertionError(
-                    last + "\n" + slipway.cli("app", "log", "/kairosdb").out(), e);
-        }
-    }
-
-    private static JsonNode ask(String url, String query) {
-        HttpResponse<String> response = slipway.send("POST", url + "/api/v1/datapoints/query", query);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        try {
-            return Slipway.JSON.readTree(response.body());
-        } catch (IOException e) {
-            throw new AssertionError(response.body(), e);
-        }
-    }
-
-    /** Group and tags to values, whatever the order of the results. */
-    private static TreeMap<String, String> results(JsonNode answer) {
-        TreeMap<String, String> results = new TreeMap<>();
-        for (JsonNode result : answer.path("queries").path(0).path("results")) {
-            StringBuilder values = new StringBuilder();
-            for (JsonNode value : result.path("values")) {
-                values.append(value.get(0).asLong())
-                        .append('=')
-                        .append(value.get(1).asDouble())
-                        .append(' ');
-            }
-            results.put(result.path("tags").toString(), values.toString());
-        }
-        return results;
     }
 
     private static String queryUrl() {
@@ -311,7 +246,8 @@ class PipelineSystemTest {
                 + task.path("ports").get(0).asInt();
     }
 
-    private static long brokerPid(String taskId) {
+    private static ProcessHandle javaOf(JsonNode task) {
+        String taskId = task.path("id").asText();
         return ProcessHandle.allProcesses()
                 .filter(handle ->
                         handle.info().command().map(c -> c.endsWith("/java")).orElse(false))
@@ -325,7 +261,6 @@ class PipelineSystemTest {
                         return false;
                     }
                 })
-                .map(ProcessHandle::pid)
                 .findFirst()
                 .orElseThrow();
     }

@@ -52,7 +52,7 @@ class CorrectionsTest {
                         "corrections",
                         servers.kafka().address(),
                         servers.cassandra().address())
-                .migrated()) {
+                .withTables()) {
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             pipeline.send(file(assault, OTHER, assault, battery));

@@ -47,7 +47,7 @@ class DeadLettersTest {
         try (Pipeline pipeline = new Pipeline(
                         folder, "letters", kafka, servers.cassandra().address())
                 .with("KAFKA_PARTITIONS", "2")
-                .migrated()) {
+                .withTables()) {
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
             List<byte[]> poison = poison();

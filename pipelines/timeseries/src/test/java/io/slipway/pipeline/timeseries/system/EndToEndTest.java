@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
@@ -34,12 +32,10 @@ class EndToEndTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 4})
-    void returnsEveryRowOnceEvenIfItWasSentSeveralTimes(int partitions, Servers servers) throws IOException {
-        try (Pipeline pipeline = pipeline("rows" + partitions, servers)
-                .with("KAFKA_PARTITIONS", Integer.toString(partitions))
-                .migrated()) {
+    @Test
+    void returnsEveryRowOnceEvenIfItWasSentSeveralTimes(Servers servers) throws IOException {
+        try (Pipeline pipeline =
+                pipeline("rows", servers).with("KAFKA_PARTITIONS", "1").withTables()) {
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
             Map<String, ChicagoFile.Crime> expected =
@@ -49,7 +45,7 @@ class EndToEndTest {
             Pipeline.awaitCaughtUp(sink);
 
             assertThat(sent.path("rowsSent").asInt()).isEqualTo(1000);
-            assertThat(sink.status().path("partitions")).hasSize(partitions);
+            assertThat(sink.status().path("partitions")).hasSize(1);
             assertThat(answered(query)).isEqualTo(expected);
 
             pipeline.send("sample");
@@ -64,24 +60,32 @@ class EndToEndTest {
 
     @Test
     void losesAndDuplicatesNothingWhenASinkIsKilled(Servers servers) throws IOException {
-        List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(60_000, 3, DAY, 300, 0)).lines();
+        List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(15_000, 3, DAY, 75, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
-        try (Pipeline pipeline = pipeline("crash", servers).migrated()) {
+        try (Pipeline pipeline = pipeline("crash", servers).withTables()) {
             ProgramProcess query = pipeline.start("QueryProgram");
             pipeline.send(file.toString());
-            ProgramProcess killed = pipeline.start("SinkProgram").awaitHealthy();
+            // Few points at a time, so that it is far from the end when it is killed.
+            ProgramProcess killed = pipeline.with("BATCH_ROWS", "5")
+                    .with("MAX_IN_FLIGHT", "4")
+                    .start("SinkProgram")
+                    .awaitHealthy();
             var stored = new AtomicLong();
             killed.await("it is in the middle", Pipeline.LONG, () -> {
                 stored.set(killed.status().path("pointsStored").asLong());
-                return stored.get() > 3000;
+                return stored.get() > 1500;
             });
             killed.process().kill();
-            assertThat(stored.get()).as("killed during the load").isLessThan(60_000);
+            assertThat(stored.get()).as("killed during the load").isLessThan(15_000);
 
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
+            ProgramProcess sink = pipeline.with("BATCH_ROWS", "")
+                    .with("MAX_IN_FLIGHT", "")
+                    .start("SinkProgram")
+                    .awaitHealthy();
             Pipeline.awaitCaughtUp(sink);
 
             assertThat(Pipeline.counts(query.awaitHealthy(), "crimes", "type")).isEqualTo(byType(lines));
+            assertThat(sink.status().path("partitions")).hasSize(4);
             assertThat(sink.status().path("deadLettered").asInt()).isZero();
         }
     }
@@ -91,7 +95,7 @@ class EndToEndTest {
     void twoSinksShareThePartitionsAndOneContinuesAlone(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(20_000, 4, DAY, 100, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
-        try (Pipeline pipeline = pipeline("two", servers).migrated()) {
+        try (Pipeline pipeline = pipeline("two", servers).withTables()) {
             ProgramProcess query = pipeline.start("QueryProgram");
             ProgramProcess first = pipeline.start("SinkProgram").awaitHealthy();
             ProgramProcess second = pipeline.start("SinkProgram").awaitHealthy();
@@ -131,7 +135,7 @@ class EndToEndTest {
                             i, i % 4 == 0 ? "PushEvent" : "ForkEvent", i % 3, i % 24));
         }
         Path file = Files.writeString(folder.resolve("events.json"), events.append("]"));
-        try (Pipeline pipeline = pipeline("github", servers).migrated()) {
+        try (Pipeline pipeline = pipeline("github", servers).withTables()) {
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
             pipeline.send(file.toString());

@@ -40,7 +40,7 @@ class KairosParityTest {
     @Test
     void returnsTheSameResultsAsKairos(Servers servers) throws IOException {
         String cassandra = servers.cassandra().address();
-        try (Pipeline pipeline = new Pipeline(folder, "parity", servers.kafka().address(), cassandra).migrated();
+        try (Pipeline pipeline = new Pipeline(folder, "parity", servers.kafka().address(), cassandra).withTables();
                 var kairos = new KairosServer(folder.resolve("kairos"), cassandra).start()) {
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();

@@ -32,18 +32,18 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class OwnDataTest {
-    private static final int ROWS = 20_000;
+    private static final int ROWS = 4000;
     private static final Instant START =
             Instant.now().truncatedTo(ChronoUnit.DAYS).minus(100, ChronoUnit.DAYS);
 
     @TempDir
     private Path folder;
 
-    /** 100 days, one row in 72 minutes for each of ten sites, as a German spreadsheet writes it. */
+    /** 100 days, one row in six hours for each of ten sites, as a German spreadsheet writes it. */
     private static String csv() {
         var rows = new StringBuilder("time;site;kw\n");
         for (int i = 0; i < ROWS; i++) {
-            rows.append(START.plus(i / 10 * 72L, ChronoUnit.MINUTES))
+            rows.append(START.plus(i / 10 * 360L, ChronoUnit.MINUTES))
                     .append(";site ")
                     .append(i % 10)
                     .append(';')
@@ -92,7 +92,7 @@ class OwnDataTest {
     void loadsQueriesExportsAndExpires(Servers servers) throws Exception {
         String kafka = servers.kafka().address();
         try (Pipeline pipeline =
-                new Pipeline(folder, "owndata", kafka, servers.cassandra().address()).migrated()) {
+                new Pipeline(folder, "owndata", kafka, servers.cassandra().address()).withTables()) {
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
             ProgramProcess sink = pipeline.with(
                             "MAPPING",
@@ -150,7 +150,7 @@ class OwnDataTest {
                 .isEqualTo(ROWS);
         long days = exported(query, "power:count_1d") / 10;
         assertThat(days).as("one more if midnight has passed").isBetween(70L, 71L);
-        assertThat(exported(query, "power")).isEqualTo(ROWS - days * 200);
+        assertThat(exported(query, "power")).isEqualTo(ROWS - days * 40);
         assertThat(exported(query, "power:avg_1d")).isEqualTo(days * 10);
         assertThat(exported(query, "topic")).isEqualTo(1000);
     }

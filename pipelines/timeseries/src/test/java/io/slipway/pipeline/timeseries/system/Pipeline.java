@@ -1,6 +1,11 @@
 package io.slipway.pipeline.timeseries.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
+import io.slipway.pipeline.timeseries.schema.Migrator;
+import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +14,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** The programs of one pipeline, with its own topic, group and keyspace. {@link #close} stops them. */
@@ -44,6 +50,14 @@ final class Pipeline implements AutoCloseable {
         ProgramProcess process = ProgramProcess.start(folder, program, settings);
         started.push(process);
         return process;
+    }
+
+    /** Creates the tables in this process, for tests that need nothing else of schema. */
+    Pipeline withTables() {
+        try (Keyspace keyspace = Keyspace.open(StoreAddress.from(new Settings(new String[0], settings)))) {
+            Objects.requireNonNull(new Migrator(keyspace, 1, StorageFormat.CHUNKS).migrate(), "another has the lease");
+        }
+        return this;
     }
 
     /** Starts schema and waits until the tables exist. */

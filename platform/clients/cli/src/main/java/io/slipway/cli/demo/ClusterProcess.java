@@ -48,7 +48,8 @@ record ClusterProcess(Path home, Path note, Path log) {
                 // A separate session, so that signals for this command or its terminal do not reach the cluster.
                 // Without setsid (macOS), job control at least creates a process group.
                 "if command -v setsid >/dev/null; then s=setsid; else s=; set -m; fi; "
-                        + "$s \"$0\" up --home \"$1\" --host \"$2\" --port \"$3\" --resources \"$4\""
+                        + "$s \"$0\" up --home \"$1\" --host \"$2\" --port \"$3\""
+                        + " --resources \"${SLIPWAY_RESOURCES:-$4}\""
                         + " >\"$5\" 2>&1 </dev/null & echo $!",
                 launcher,
                 home.toString(),
