@@ -140,7 +140,8 @@ final class Program {
         return retry(
                 () -> {
                     Keyspace keyspace = cassandra.keyspace(address);
-                    return closeAtEnd(PointStore.open(keyspace, new Migrator(keyspace, 1, StorageFormat.ROWS)::migrate));
+                    var migrator = new Migrator(keyspace, 1, StorageFormat.ROWS);
+                    return closeAtEnd(PointStore.open(keyspace, migrator::migrate));
                 },
                 StoreException.class,
                 status);

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code slipway demo} as the README shows it, with real Kafka and Cassandra. The tests share the cluster that it starts
- * and depend on each other, since starting it takes longer than all of them.
+ * {@code slipway demo} as the README shows it, with real Kafka and Cassandra. The tests share the cluster that it
+ * starts and depend on each other, since starting it takes longer than all of them.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SystemTest(part = Part.SERVICES, seconds = 240)

@@ -38,7 +38,8 @@ public final class Keyspace implements AutoCloseable {
         long nodes = session.getMetadata().getNodes().values().stream()
                 .filter(node -> address.datacenter().equals(node.getDatacenter()))
                 .count();
-        if (nodes < replicas && !finds("SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = '%s'")) {
+        if (nodes < replicas
+                && !finds("SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = '%s'")) {
             throw new StoreException(
                     StoreException.Kind.RETRY,
                     "keyspace " + address.keyspace() + " needs " + replicas + " nodes for its replicas, but"

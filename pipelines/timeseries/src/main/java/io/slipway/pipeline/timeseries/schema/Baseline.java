@@ -88,8 +88,11 @@ final class Baseline {
         }
         if (chunks && unused) {
             move("storage", missing, statements);
-            statements.add("UPDATE %s.storage USING TIMESTAMP " + CHUNKS + " SET format = " + CHUNKS + " WHERE part = 0");
-            OF_ROWS.stream().filter(tables::contains).forEach(name -> statements.add("DROP TABLE IF EXISTS %s." + name));
+            statements.add(
+                    "UPDATE %s.storage USING TIMESTAMP " + CHUNKS + " SET format = " + CHUNKS + " WHERE part = 0");
+            OF_ROWS.stream()
+                    .filter(tables::contains)
+                    .forEach(name -> statements.add("DROP TABLE IF EXISTS %s." + name));
         }
         List.copyOf(missing.keySet()).stream()
                 .filter(name -> !name.equals("tags"))

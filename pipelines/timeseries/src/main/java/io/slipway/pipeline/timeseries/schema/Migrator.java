@@ -73,6 +73,7 @@ public final class Migrator {
                 return new Outcome(0, Baseline.VERSION);
             }
             if (!baseline.applies()) {
+                lease.prolong();
                 return flyway();
             }
             keyspace.change(baseline.statements(format), step.andThen(cql -> lease.renew()));

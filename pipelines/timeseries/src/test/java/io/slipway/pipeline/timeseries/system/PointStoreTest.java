@@ -55,7 +55,8 @@ class PointStoreTest {
         }
 
         try (Keyspace keyspace = Keyspace.open(address);
-                PointStore store = PointStore.open(keyspace, new Migrator(keyspace, 1, StorageFormat.CHUNKS)::migrate)) {
+                PointStore store =
+                        PointStore.open(keyspace, new Migrator(keyspace, 1, StorageFormat.CHUNKS)::migrate)) {
             assertThat(store.storage().format()).isEqualTo(StorageFormat.ROWS);
             assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
             new PointWriter(store).write(List.of(point("crimes", "district=008,id=7,type=THEFT", 5)));

@@ -217,7 +217,8 @@ class TaskFactoryTest {
     @ParameterizedTest
     @CsvSource({"edge,120,1800", "kafka,3600,3600", "wiremock,120,120"})
     void ownPackagesGetHalfAnHourToStart(String name, int written, int given) {
-        var check = new AppHealthCheck(Protocol.COMMAND, null, null, null, "true", written, 3, 15, 10, 0, false, "IPv4");
+        var check =
+                new AppHealthCheck(Protocol.COMMAND, null, null, null, "true", written, 3, 15, 10, 0, false, "IPv4");
         AppDefinition app = app().portDefinitions(List.of())
                 .labels(Map.of("DCOS_PACKAGE_NAME", name))
                 .healthChecks(List.of(check))
