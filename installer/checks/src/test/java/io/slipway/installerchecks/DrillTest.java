@@ -18,7 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The bad nights of one installed cluster with TLS and logins, under load. Its log ends with the table of {@code
@@ -36,13 +34,10 @@ import org.junit.jupiter.api.Timeout;
  * with what the alerts said.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 1800,
-        guards = {"installer", "replication", "membership", "master", "backups", "alerts"})
+@LongTest(guards = {"installer", "replication", "membership", "master", "backups", "alerts"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class DrillTest {
     private static final String WEB = "/shop/web";
     private static final Duration LOSS = Duration.ofSeconds(10);
@@ -60,7 +55,6 @@ class DrillTest {
     private DrillObserver observer;
 
     @BeforeAll
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void install() {
         cluster = new DrillCluster();
         cluster.start();

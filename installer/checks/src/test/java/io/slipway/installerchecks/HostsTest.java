@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the test hosts: they are new, isolated from each other, and completely removed afterwards. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 60)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class HostsTest {
     @Test
     void hostsAreNewAndLeaveNothingBehind() {

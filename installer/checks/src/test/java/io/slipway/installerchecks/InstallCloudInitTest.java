@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Machines join by Debian's cloud-init, from a file that the installer writes. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 500,
-        guards = {"installer", "admission"})
+@LongTest(guards = {"installer", "admission"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallCloudInitTest {
     private static final String SEED = "/var/lib/cloud/seed/nocloud";

@@ -34,9 +34,7 @@ import org.junit.jupiter.api.Timeout;
     Need.SKOPEO,
     Need.SOPS
 })
-@LongTest(
-        seconds = 660,
-        guards = {"delivery", "folders", "registry", "jenkins-agents"})
+@LongTest(guards = {"delivery", "folders", "registry", "jenkins-agents"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallDeliveryTest {
     private static final String PROGRAMS =

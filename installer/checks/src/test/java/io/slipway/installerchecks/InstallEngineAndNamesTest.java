@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
  * A fourth host has that name server and a registry.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 300,
-        guards = {"installer", "dns"})
+@LongTest(guards = {"installer", "dns"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallEngineAndNamesTest {
     private static final Duration SOON = Duration.ofMinutes(2);

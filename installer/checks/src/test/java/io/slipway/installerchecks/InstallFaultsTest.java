@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Problems of hosts; each is reported with host, cause and remedy. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 240)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallFaultsTest {
     private static final int AGENT_PORT = 5051;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * the other commands work on the release under test.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.HISTORY})
-@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 320)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallGuideTest {
     private static final Path PAGE = Checkout.path("docs/cluster/install.md");
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.*?)^ *```$", Pattern.MULTILINE | Pattern.DOTALL);

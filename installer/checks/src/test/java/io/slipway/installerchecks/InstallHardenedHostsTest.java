@@ -12,20 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Debian 13 with NetworkManager and umask 027, installed from a machine with umask 077. Both hosts are agents, and the
  * first is also the master. A team has an app with a volume on the second.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 300,
-        guards = {"installer", "vips"})
+@LongTest(guards = {"installer", "vips"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallHardenedHostsTest {
     private static final String ROWS = "cat /var/lib/slipway/agent/agents/0/volumes/*/*/rows 2>/dev/null; true";
@@ -45,7 +41,6 @@ class InstallHardenedHostsTest {
     private final Path folder = site.folder("hardened");
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void namesAndDataOutliveAPatchAndTheRemovalOfANode() {
         hosts.parallelStream().forEach(InstallHardenedHostsTest::harden);
         String resolver = second.root(RESOLVER);

@@ -9,15 +9,11 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What the installer makes of closed ports, small packets, used addresses and missing programs on real hosts. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 200,
-        guards = {"installer", "topology"})
+@LongTest(guards = {"installer", "topology"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallNetworkChecksTest {
     private final HostSite site = HostSite.shared();
@@ -28,7 +24,6 @@ class InstallNetworkChecksTest {
     private final TestHost third = hosts.get(2);
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theNetworkIsOnlyUsedWhereItWorks() {
         hosts.forEach(TestHost::compileQuickly);
         first.root("ip route add 10.201.7.0/24 dev eth0");

@@ -32,9 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * each refusal is the cluster's.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 480,
-        guards = {"installer", "topology", "vips", "agent"})
+@LongTest(guards = {"installer", "topology", "vips", "agent"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallNetworkTest {
     private static final String EMULATED = System.getProperty("slipway.emulated", "");

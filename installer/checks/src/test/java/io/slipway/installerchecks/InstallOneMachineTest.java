@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code slipway install --local}: a cluster on one machine, without SSH. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(seconds = 90, guards = "installer")
+@LongTest(guards = "installer")
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallOneMachineTest {
     @Test

@@ -9,15 +9,11 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A team's developer runs three confined nodes of PostgreSQL on installed hosts. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 300,
-        guards = {"postgresql", "vips"})
+@LongTest(guards = {"postgresql", "vips"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallPostgresTest {
     /** As in the package's page. */
@@ -36,7 +32,6 @@ class InstallPostgresTest {
     private Workstation developer;
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void theFixedAddressesFollowThePrimaryWhenItsHostDies() {
         developer = install().ofNewDeveloper("shop");
         developer.run("printf sesame | slipway secret create shop/db/users/app");

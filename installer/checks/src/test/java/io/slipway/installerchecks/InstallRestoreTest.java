@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The only master and the installer's folder are lost. Three masters at new addresses take over. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 180,
-        guards = {"installer", "backups", "membership", "admission", "certificates"})
+@LongTest(guards = {"installer", "backups", "membership", "admission", "certificates"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallRestoreTest {
     private static final String HOME = "/var/lib/slipway/master";

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
  * and nothing is left after the uninstallation.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.CHROMIUM})
-@LongTest(
-        seconds = 600,
-        guards = {"installer", "membership", "replication"})
+@LongTest(guards = {"installer", "membership", "replication"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallSeveralMastersTest {
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -10,9 +10,7 @@ import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A team's developer runs {@code examples/shop} on two installed agents. */
 @Needs({
@@ -25,9 +23,7 @@ import org.junit.jupiter.api.Timeout;
     Need.SHOP_IMAGES,
     Need.CURL
 })
-@LongTest(
-        seconds = 360,
-        guards = {"shop", "compose"})
+@LongTest(guards = {"shop", "compose"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallShopTest {
     private static final String HOSTS = "198.18.0.0/16";
@@ -37,7 +33,6 @@ class InstallShopTest {
     private final List<TestHost> hosts = site.boot("first", "second");
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void aChangeOfTheSchemaLosesNoRequest() throws IOException {
         try (DockerEngine builder = DockerEngine.onThisNetwork("--insecure-registry", HOSTS)) {
             builder.start();

@@ -10,15 +10,11 @@ import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Two teams on an installed cluster, with master and agent on one host. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 600,
-        guards = {"access", "agent"})
+@LongTest(guards = {"access", "agent"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallTeamsTest {
     private static final String PROGRAMS = "busybox-static haproxy nginx postgresql-15 docker-registry";
@@ -42,7 +38,6 @@ class InstallTeamsTest {
     private final TestHost host = site.boot("shared").get(0);
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void noWayToStartACommandReachesAnotherTeam() throws IOException {
         TwoTeams teams = install();
         Markers markers = new Markers(teams);
@@ -60,7 +55,6 @@ class InstallTeamsTest {
     }
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void theDataPackagesOfAnAdminRunUnprivileged() {
         TwoTeams teams = install();
         List<String> packages = List.of("kafka", "cassandra", "timeseries", "kairosdb");

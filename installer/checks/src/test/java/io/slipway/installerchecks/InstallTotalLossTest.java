@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A colleague takes over a cluster. Then every host is destroyed, and one command brings it back. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(
-        seconds = 180,
-        guards = {"installer", "backups", "membership", "admission"})
+@LongTest(guards = {"installer", "backups", "membership", "admission"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallTotalLossTest {
     private final HostSite site = HostSite.shared();

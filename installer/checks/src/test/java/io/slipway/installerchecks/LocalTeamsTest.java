@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two teams on {@code slipway up --auth}, whose home is in a folder that only root can enter. */
 @Needs({Need.ROOT, Need.NAMESPACES, Need.DOCKER, Need.BUSYBOX})
-@SystemTest(seconds = 30)
+@SystemTest
 class LocalTeamsTest {
     private static final String LAUNCHER =
             Checkout.path("distribution/target/slipway/bin/slipway").toString();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive runs wherever it is unpacked, and the build is reproducible. */
-@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 60)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class ReleaseTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration SOON = Duration.ofMinutes(2);

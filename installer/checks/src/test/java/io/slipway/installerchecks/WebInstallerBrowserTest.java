@@ -9,6 +9,7 @@ import io.slipway.installer.web.WebInstaller;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dslipway.pictures=FOLDER} saves a screenshot of each step.
  */
 @Needs(Need.CHROMIUM)
-@SystemTest(part = Part.INSTALLER, seconds = 60)
+@SystemTest(part = Part.INSTALLER)
 class WebInstallerBrowserTest {
     private static final String MASTER = "10.0.0.1";
     private static final String AGENT = "10.0.0.11";
@@ -117,7 +118,7 @@ class WebInstallerBrowserTest {
         browser.picture("2-question");
         page.fill("#secret", "open sesame");
         page.click("#question .go");
-        assertThat(answer.get(10, TimeUnit.SECONDS)).contains("open sesame");
+        assertThat(answer.get(Await.seconds(), TimeUnit.SECONDS)).contains("open sesame");
 
         work.goOn(around -> around.listener()
                 .result(
@@ -255,10 +256,10 @@ class WebInstallerBrowserTest {
                     }
                 },
                 Blocking.THREADS);
-        assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(ended.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         page.click("#summary-end");
         browser.awaitText("#lost", "The installer has stopped.");
-        assertThat(code.get(10, TimeUnit.SECONDS)).isZero();
+        assertThat(code.get(Await.seconds(), TimeUnit.SECONDS)).isZero();
         browser.picture("6-end");
     }
 

@@ -33,6 +33,7 @@ import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,7 @@ class AgentOverHttpTest {
         /** The next message, but for those that a master sends as it likes. */
         Object next() throws InterruptedException {
             while (true) {
-                Object next = all.poll(20, TimeUnit.SECONDS);
+                Object next = all.poll(Await.seconds(), TimeUnit.SECONDS);
                 assertThat(next).as("something heard within 20 s").isNotNull();
                 if (!(next instanceof ToAgent.Spread)) {
                     return next;
@@ -188,7 +189,7 @@ class AgentOverHttpTest {
         session.close();
 
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // a ping would come after 15 s
-        while (master.view().get(60, TimeUnit.SECONDS).agents().get(0).connected()) {
+        while (master.view().get(Await.seconds(), TimeUnit.SECONDS).agents().get(0).connected()) {
             assertThat(System.nanoTime()).as("disconnected").isLessThan(end);
             LockSupport.parkNanos(1_000_000);
         }
@@ -218,25 +219,25 @@ class AgentOverHttpTest {
         Optional<HttpHandler> agent = new RemoteAgents(master, Optional.of(TOKEN), Optional.empty())
                 .find(registered.agentId().value())
                 .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
+                .get(Await.seconds(), TimeUnit.SECONDS);
 
         assertThat(ask(agent.orElseThrow())).isEqualTo("200 asked /files/read");
         assertThat(new NetworkTransport(URI.create("http://127.0.0.1:" + agentPort))
                         .send(HttpRequest.get("/state"))
-                        .get(60, TimeUnit.SECONDS)
+                        .get(Await.seconds(), TimeUnit.SECONDS)
                         .text())
                 .isEqualTo("for tasks");
         assertThat(new RemoteAgents(master, Optional.of(TOKEN), Optional.empty())
                         .find("nobody")
                         .toCompletableFuture()
-                        .get(60, TimeUnit.SECONDS))
+                        .get(Await.seconds(), TimeUnit.SECONDS))
                 .isEmpty();
     }
 
     private static String ask(HttpHandler handler) throws Exception {
         HttpResponse.Full answer = new LoopbackTransport(handler)
                 .send(HttpRequest.get("/files/read?path=x"))
-                .get(60, TimeUnit.SECONDS);
+                .get(Await.seconds(), TimeUnit.SECONDS);
         return answer.status() + " " + answer.text();
     }
 }

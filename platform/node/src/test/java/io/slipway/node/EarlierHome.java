@@ -56,6 +56,7 @@ import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.scheduler.http.ServerInfo;
 import io.slipway.scheduler.launch.TaskFactory;
 import io.slipway.services.Services;
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.net.URI;
@@ -281,7 +282,7 @@ record EarlierHome(
     static HttpResponse.Full ask(HttpHandler handler, String method, String path, Headers headers, String body)
             throws Exception {
         HttpRequest request = HttpRequest.of(method, path, headers, body.getBytes(StandardCharsets.UTF_8));
-        return (HttpResponse.Full) handler.handle(request).toCompletableFuture().get(20, TimeUnit.SECONDS);
+        return (HttpResponse.Full) handler.handle(request).toCompletableFuture().get(Await.seconds(), TimeUnit.SECONDS);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.slipway.replication.Core;
 import io.slipway.replication.LogChannel;
 import io.slipway.replication.LogListener;
 import io.slipway.replication.ReplicatedLog;
+import io.slipway.testing.Await;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -42,7 +43,7 @@ final class RewrittenState {
             @Override
             public void start() {
                 log.start();
-                replays.forEach(replay -> replay.orTimeout(60, TimeUnit.SECONDS).join());
+                replays.forEach(replay -> replay.orTimeout(Await.seconds(), TimeUnit.SECONDS).join());
             }
 
             @Override

@@ -86,9 +86,9 @@ class StateFormatTest {
                     .hasSize(1);
             assertThat(app(apps, "/shop/web").labels()).containsEntry("TEAM", "shop");
             assertThat(apps.lastFailure(PathId.absolute("/broken"))).isPresent();
-            assertThat(today.master().view().get(20, TimeUnit.SECONDS).awaited())
+            assertThat(today.master().view().get(Await.seconds(), TimeUnit.SECONDS).awaited())
                     .containsOnlyKeys(AGENT);
-            assertThat(today.master().reactivate(AGENT).get(20, TimeUnit.SECONDS))
+            assertThat(today.master().reactivate(AGENT).get(Await.seconds(), TimeUnit.SECONDS))
                     .isTrue();
             assertThat(sources(today)).contains("\"Copy\"");
         }
@@ -220,7 +220,7 @@ class StateFormatTest {
             assertThat(apps.tasks(PathId.absolute("/shop/store")).get(0).localVolumes())
                     .hasSize(1);
             assertThat(apps.podInstances(PathId.absolute("/shop/pair"))).hasSize(1);
-            MasterView master = today.master().view().get(20, TimeUnit.SECONDS);
+            MasterView master = today.master().view().get(Await.seconds(), TimeUnit.SECONDS);
             assertThat(master.weights()).containsEntry("web", 2.5);
             assertThat(master.maintenance().toString()).contains("10.0.0.9");
         }

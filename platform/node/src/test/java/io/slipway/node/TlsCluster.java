@@ -23,6 +23,7 @@ import io.slipway.runtime.config.Source;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.time.Clock;
 import io.slipway.settings.Role;
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.lang.annotation.Retention;
@@ -227,7 +228,7 @@ abstract class TlsCluster {
         Duration limit = Duration.ofSeconds(20);
         return new NetworkTransport(door, limit, limit, Optional.of(context))
                 .send(request)
-                .orTimeout(30, TimeUnit.SECONDS)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                 .join();
     }
 

@@ -20,6 +20,7 @@ import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.ServerTls;
 import io.slipway.http.tls.TlsFolder;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.net.URI;
@@ -124,7 +125,7 @@ class TlsClusterTest extends TlsCluster {
         };
         HttpRequest whole = request.withHeaders(account.isEmpty() ? shown : shown.with("X-Slipway-Account", account));
         HttpTransport.StreamHandle stream = new NetworkTransport(door).stream(whole, listener);
-        int answered = status.orTimeout(30, TimeUnit.SECONDS).join();
+        int answered = status.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
         stream.close();
         return answered;
     }
@@ -142,7 +143,7 @@ class TlsClusterTest extends TlsCluster {
         Headers headers = authorization.isEmpty() ? Headers.NONE : Headers.of("Authorization", authorization);
         return new NetworkTransport(url)
                 .send(HttpRequest.of("GET", "/v2/info", headers, new byte[0]))
-                .orTimeout(30, TimeUnit.SECONDS)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                 .join();
     }
 

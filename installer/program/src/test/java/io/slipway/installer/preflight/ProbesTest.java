@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.installer.host.LocalHost;
 import io.slipway.installer.probe.Probe;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ class ProbesTest {
         Process two = listening(other);
         try {
             Probes.end(host, cluster);
-            assertThat(one.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(one.waitFor(Await.seconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(left).doesNotExist();
             assertThat(empty).doesNotExist();
             assertThat(two.isAlive()).isTrue();

@@ -22,11 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that the masters have from a bundle. The Maven repository and web server of these tests have nothing. */
-@Timeout(60)
 class ClusterFilesTest {
     private static final String FILES = "/package/files/";
 

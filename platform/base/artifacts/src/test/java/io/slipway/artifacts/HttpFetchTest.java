@@ -12,6 +12,7 @@ import io.slipway.artifacts.transfer.FetchProgress;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.web.ServerCheck;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,10 +30,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class HttpFetchTest {
     private static final byte[] CONTENT = bytes(300_000, 1);
 
@@ -318,14 +317,14 @@ class HttpFetchTest {
         FetchItem item = pinned(server.uri("/data.bin"), Sha256.of(CONTENT));
         Path other = Files.createDirectory(folder.resolve("other"));
         CompletableFuture<FetchResult> first = CompletableFuture.supplyAsync(() -> fetch(item), Blocking.THREADS);
-        assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         CompletableFuture<FetchResult> second = CompletableFuture.supplyAsync(
                 () -> fetcher.fetch(
                         new FetchRequest(List.of(item), other, null), FetchListener.SILENT, new Cancellation()),
                 Blocking.THREADS);
         released.countDown();
-        first.get(60, TimeUnit.SECONDS);
-        second.get(60, TimeUnit.SECONDS);
+        first.get(Await.seconds(), TimeUnit.SECONDS);
+        second.get(Await.seconds(), TimeUnit.SECONDS);
         assertThat(server.count("/data.bin")).isEqualTo(1);
         assertThat(other.resolve("data.bin")).hasBinaryContent(CONTENT);
         assertThat(sandbox.resolve("data.bin")).hasBinaryContent(CONTENT);
@@ -343,9 +342,9 @@ class HttpFetchTest {
                         FetchListener.SILENT,
                         cancellation),
                 Blocking.THREADS);
-        assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         cancellation.cancel();
-        assertThatThrownBy(() -> running.get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> running.get(Await.seconds(), TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOfSatisfying(
                         ArtifactException.class, e -> assertThat(e.code()).isEqualTo(Code.CANCELLED));

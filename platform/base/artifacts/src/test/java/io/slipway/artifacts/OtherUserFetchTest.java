@@ -21,11 +21,9 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent that runs as root fetches local files for a task of another user. */
-@Timeout(60)
 @Needs(Need.ROOT)
 class OtherUserFetchTest {
     private static final List<String> AS_NOBODY =

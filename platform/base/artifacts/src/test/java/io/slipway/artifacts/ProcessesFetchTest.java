@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.artifacts.testing.FetchMain;
 import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.runtime.files.Sha256;
+import io.slipway.testing.Await;
 import io.slipway.testing.SlowTest;
 import java.io.File;
 import java.io.IOException;
@@ -17,11 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes with one cache, some of which are killed. */
-@Timeout(120)
 @SlowTest
 class ProcessesFetchTest {
     private static final byte[] CONTENT = HttpFetchTest.bytes(2_000_000, 7);
@@ -59,7 +58,7 @@ class ProcessesFetchTest {
     }
 
     private void assertDone(Process process, String sandbox) throws Exception {
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue())
                 .as(Files.readString(folder.resolve(sandbox + ".log")))
                 .isZero();
@@ -73,7 +72,7 @@ class ProcessesFetchTest {
         server.at("/data.bin", ScriptedServer.stallsAfter(1_000_000, CONTENT, begun, released));
         String sha256 = Sha256.of(CONTENT);
         Process first = start("a", sha256);
-        assertThat(begun.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         Process second = start("b", sha256);
         assertThat(second.waitFor(3, TimeUnit.SECONDS)).as("waits").isFalse();
         released.countDown();
@@ -95,7 +94,7 @@ class ProcessesFetchTest {
             }
         });
         Process first = start("a");
-        assertThat(begun.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         Path partial = folder.resolve("cache/partial")
                 .resolve(Sha256.of(server.uri("/data.bin").toString()));
         Process second = start("b");

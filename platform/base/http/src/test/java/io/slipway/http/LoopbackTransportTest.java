@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.http.testing.RecordedStream;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ class LoopbackTransportTest {
         assertThat(send(transport, HttpRequest.get("/")).text()).isEqualTo("content");
 
         Files.delete(file);
-        assertThatThrownBy(() -> transport.send(HttpRequest.get("/f")).get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> transport.send(HttpRequest.get("/f")).get(Await.seconds(), TimeUnit.SECONDS))
                 .hasCauseInstanceOf(IOException.class)
                 .hasMessageContaining(file.toString());
     }
@@ -139,6 +140,6 @@ class LoopbackTransportTest {
     }
 
     private static HttpResponse.Full send(LoopbackTransport transport, HttpRequest request) {
-        return transport.send(request).orTimeout(10, TimeUnit.SECONDS).join();
+        return transport.send(request).orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
     }
 }

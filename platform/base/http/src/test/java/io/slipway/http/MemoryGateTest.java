@@ -2,6 +2,7 @@ package io.slipway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ class MemoryGateTest {
     void refusesRequestsThatHaveWaitedTooLong() throws Exception {
         MemoryGate hasty = gate(Duration.ofMillis(1));
         var first = ask(hasty, costs(9));
-        HttpResponse late = ask(hasty, costs(9)).get(20, TimeUnit.SECONDS);
+        HttpResponse late = ask(hasty, costs(9)).get(Await.seconds(), TimeUnit.SECONDS);
         assertThat(late.status()).isEqualTo(429);
         assertThat(late.headers().first("Retry-After")).contains("1");
         assertThat(first).isNotDone();

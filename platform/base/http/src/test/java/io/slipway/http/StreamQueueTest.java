@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -112,10 +113,10 @@ class StreamQueueTest {
                     },
                     Blocking.THREADS);
         }
-        CompletableFuture.allOf(senders).get(10, TimeUnit.SECONDS);
+        CompletableFuture.allOf(senders).get(Await.seconds(), TimeUnit.SECONDS);
         shared.close();
 
-        assertThat(end.get(10, TimeUnit.SECONDS)).isEmpty();
+        assertThat(end.get(Await.seconds(), TimeUnit.SECONDS)).isEmpty();
         byte[] next = new byte[4];
         int count = 0;
         for (byte[] bytes : out) {

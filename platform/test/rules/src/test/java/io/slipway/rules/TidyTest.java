@@ -99,6 +99,14 @@ class TidyTest {
                 .isEmpty();
     }
 
+    /** A busy machine misses such a deadline. {@code Await.seconds()} grows with the load. */
+    @Test
+    void testsHaveNoShortDeadlinesOfTheirOwn() {
+        List<Source> tests = sources.stream().filter(Source::isTest).toList();
+        assertThat(matches(tests, Pattern.compile("@Timeout\\(\\d+\\)|\\.(get|await|poll)\\(\\d\\d?, (TimeUnit\\.)?SECONDS")))
+                .isEmpty();
+    }
+
     @Test
     void everyPackageSaysWhatItIs() throws IOException {
         List<String> silent = new ArrayList<>();

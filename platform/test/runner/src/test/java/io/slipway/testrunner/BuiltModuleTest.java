@@ -54,7 +54,7 @@ class BuiltModuleTest {
     @SystemTest
     static class ProgramTest extends Inherited {
         @Test
-        @LongTest(seconds = 1, guards = "runner")
+        @LongTest(guards = "runner")
         void atNight() {}
     }
 

@@ -161,7 +161,7 @@ class JobProcessTest {
     @SampleTests
     static class Mixed {
         @Test
-        @LongTest(seconds = 1, guards = "runner")
+        @LongTest(guards = "runner")
         void fails() {
             throw new AssertionError("first line\nsecond line");
         }

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three masters and an agent on a network that has nothing else: no Maven repository, no name server, no route. The
  * bundle is created outside of it.
  */
-@LongTest(
-        seconds = 300,
-        guards = {"artifacts", "control/packages", "distribution"})
+@LongTest(guards = {"artifacts", "control/packages", "distribution"})
 @SystemTest
 class AirGapSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);

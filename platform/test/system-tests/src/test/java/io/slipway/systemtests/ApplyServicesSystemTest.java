@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies a folder with real data services and their parts. */
-@LongTest(
-        seconds = 300,
-        guards = {"folders", "kafka"})
+@LongTest(guards = {"folders", "kafka"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class ApplyServicesSystemTest {

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps a cluster in folders, with the real sops. */
-@LongTest(
-        seconds = 320,
-        guards = {"folders", "cli"})
+@LongTest(guards = {"folders", "cli"})
 @SystemTest
 @Needs({Need.SOPS, Need.ROOT})
 class ApplySystemTest {

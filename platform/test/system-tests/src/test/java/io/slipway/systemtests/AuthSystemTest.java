@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code slipway up --auth} and the commands of a logged-in user, from the first password to the audit log. */
-@SystemTest(seconds = 60)
+@SystemTest
 class AuthSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String DEV_PASSWORD = "a long password of dev";

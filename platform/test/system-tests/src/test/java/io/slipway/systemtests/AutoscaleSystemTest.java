@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The autoscaler with real tasks, as users see it. */
-@SystemTest(seconds = 60)
+@SystemTest
 class AutoscaleSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String POLICY = "\"autoscale\":{\"max\":3,\"cpu\":10,\"warmUpSeconds\":0}";

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The connector of the guide meets quiet tables, a restore, and a new primary. */
-@LongTest(
-        seconds = 300,
-        guards = {"kafka-connect", "postgresql"})
+@LongTest(guards = {"kafka-connect", "postgresql"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class CaptureFaultsSystemTest {

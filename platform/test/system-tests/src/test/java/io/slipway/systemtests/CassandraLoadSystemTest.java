@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cassandra keeps every row, and serves all requests, while its nodes are changed under load. */
-@LongTest(
-        seconds = 2400,
-        guards = {"cassandra", "services"})
+@LongTest(guards = {"cassandra", "services"})
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 @SystemTest(part = Part.SERVICES)
 class CassandraLoadSystemTest {

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the guide from PostgreSQL to a chart as it is written, and checks what it promises. */
-@LongTest(
-        seconds = 240,
-        guards = {"kafka-connect", "postgresql"})
+@LongTest(guards = {"kafka-connect", "postgresql"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class ChangeCaptureSystemTest {

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The container network between Debian's Docker and its newest one, from switching it on to switching it off. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.WIREGUARD})
-@LongTest(
-        seconds = 100,
-        guards = {"vips", "topology"})
+@LongTest(guards = {"vips", "topology"})
 @SystemTest
 class ClusterNetworkSystemTest {
     private static final String NETWORK = "/slipway/v1/network";

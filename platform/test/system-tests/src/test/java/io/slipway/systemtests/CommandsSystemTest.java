@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher starts client commands with a smaller class path: each command must find all its classes there. */
-@SystemTest(seconds = 60)
+@SystemTest
 class CommandsSystemTest {
     @ParameterizedTest
     @ValueSource(

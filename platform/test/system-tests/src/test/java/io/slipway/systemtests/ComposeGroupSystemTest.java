@@ -17,9 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The daily work with a Compose application as a whole, and an engine that stops. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(
-        seconds = 120,
-        guards = {"compose", "cli"})
+@LongTest(guards = {"compose", "cli"})
 @SystemTest
 class ComposeGroupSystemTest {
     private static final String BLOG = """

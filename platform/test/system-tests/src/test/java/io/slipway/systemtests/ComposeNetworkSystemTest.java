@@ -21,17 +21,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A team's Compose project, while its cluster gets the container network and closes teams. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(
-        seconds = 150,
-        guards = {"compose", "frontdoor"})
+@LongTest(guards = {"compose", "frontdoor"})
 @SystemTest
 class ComposeNetworkSystemTest {
     private static final String FILE = """
@@ -58,7 +54,6 @@ class ComposeNetworkSystemTest {
     private String node;
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void itKeepsItsDataAndIsOnlyReachedWhereItSays() throws IOException {
         try (Closers closers = new Closers()) {
             start(closers);

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a Compose application on a laptop, and its published ports on a cluster. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.HAPROXY})
-@LongTest(
-        seconds = 160,
-        guards = {"compose", "cli"})
+@LongTest(guards = {"compose", "cli"})
 @SystemTest
 class ComposeSystemTest {
     private static final String SHOP = """

@@ -10,16 +10,12 @@ import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data follows the names of a Compose file's volumes through all ordinary edits, on agents that are not root. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(
-        seconds = 120,
-        guards = {"compose", "agent", "overview", "scheduler"})
+@LongTest(guards = {"compose", "agent", "overview", "scheduler"})
 @SystemTest
 class ComposeVolumesSystemTest {
     private static final String FILE = """
@@ -51,7 +47,6 @@ class ComposeVolumesSystemTest {
     }
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void dataIsTakenOverSharedRenamedMovedAndWiped(@TempDir Path folder) throws IOException {
         try (Laptop started = new Laptop(folder, Laptop.NOBODY)) {
             laptop = started;

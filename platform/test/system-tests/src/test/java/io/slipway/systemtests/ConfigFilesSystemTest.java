@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Config files, versions of secrets and credential helpers, with a real engine and a real registry. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
 @SystemTest
-@LongTest(
-        seconds = 100,
-        guards = {"agent", "artifacts"})
+@LongTest(guards = {"agent", "artifacts"})
 class ConfigFilesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Terminals of containers, and commands in them. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@SystemTest(shares = "containers", seconds = 20)
+@SystemTest(shares = "containers")
 class ContainerCommandsSystemTest extends ContainerApps {
     @Test
     void aContainerHasItsTerminalLimitsAndSharedMemoryAndRunsCommands() {

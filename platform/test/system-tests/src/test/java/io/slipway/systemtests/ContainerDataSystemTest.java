@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Volumes and forwarded ports with a real engine. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(seconds = 70, guards = "agent")
+@LongTest(guards = "agent")
 @SystemTest
 class ContainerDataSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Containers when a registry, a disk or the master fails. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(seconds = 80, guards = "agent")
+@LongTest(guards = "agent")
 @SystemTest(shares = "containers")
 class ContainerFaultsSystemTest extends ContainerApps {
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The networks and ports of containers, and what those of a pod share. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@SystemTest(shares = "containers", seconds = 50)
+@SystemTest(shares = "containers")
 class ContainerNetworksSystemTest extends ContainerApps {
     @Test
     void checksReachAContainerWithoutHostPortsAndRunInsideIt() {

@@ -14,9 +14,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Packages that run from images, and other programs that use the cluster or its engine. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(
-        seconds = 70,
-        guards = {"registry", "monitoring"})
+@LongTest(guards = {"registry", "monitoring"})
 @SystemTest(shares = "containers")
 class ContainerToolsSystemTest extends ContainerApps {
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The life of apps and jobs with images, with a real Docker engine and real registries. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@SystemTest(shares = "containers", seconds = 70)
+@SystemTest(shares = "containers")
 class ContainersSystemTest extends ContainerApps {
     @Test
     void theWebServerOfDcosRunsAsWritten() {

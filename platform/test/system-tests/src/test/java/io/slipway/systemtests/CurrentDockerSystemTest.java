@@ -14,9 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compose on a laptop with Debian's newest Docker, buildx and the image store of containerd. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(
-        seconds = 90,
-        guards = {"agent", "cli", "compose"})
+@LongTest(guards = {"agent", "cli", "compose"})
 @SystemTest
 class CurrentDockerSystemTest {
     private static final String DEPLOY = "slipway deploy -f shop --timeout 2m --max-failures 2";

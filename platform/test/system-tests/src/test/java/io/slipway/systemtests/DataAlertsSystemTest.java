@@ -16,18 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands and rules of the manual's page about alerts on data, on a cluster with TLS and logins. */
 @SystemTest(part = Part.SERVICES)
-@LongTest(
-        seconds = 180,
-        guards = {"monitoring", "timeseries"})
+@LongTest(guards = {"monitoring", "timeseries"})
 @Needs({Need.PROMETHEUS, Need.ALERTMANAGER})
 class DataAlertsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(8);
@@ -45,7 +41,6 @@ class DataAlertsSystemTest {
     private TlsCluster cluster;
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void alertsFireAndEndOrSayWhyTheyCannot() throws IOException {
         String[] page = Files.readString(Checkout.path("docs/data/timeseries-alerts.md"))
                 .split("```\\w*");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Deployments from builds on one cluster: the sample of {@code pipelines/delivery} from a local git repository, built
  * by Maven; the commands of the guide; and pipelines written for Marathon.
  */
-@SystemTest(seconds = 60)
+@SystemTest
 @Needs({Need.GIT, Need.CURL})
 class DeploySystemTest {
     private static final Path ROOT = Checkout.root();
@@ -229,9 +229,7 @@ class DeploySystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 45,
-            guards = {"delivery", "jobs"})
+    @LongTest(guards = {"delivery", "jobs"})
     @Needs({Need.GIT, Need.CURL, Need.POSTGRESQL})
     void theSampleMigratesItsDatabaseWithFlyway(@TempDir Path own) throws IOException {
         try (Slipway cluster =

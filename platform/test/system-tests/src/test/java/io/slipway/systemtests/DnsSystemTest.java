@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real resolvers against three masters and an agent, each on a host of its own with port 53. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DNS_CLIENTS})
-@SystemTest(seconds = 60)
+@SystemTest
 class DnsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String WEB = "web.marathon.mesos";

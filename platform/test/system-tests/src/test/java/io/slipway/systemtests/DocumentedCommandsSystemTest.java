@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A block that starts with {@code ./slipway up} runs on while the later ones do, as in a terminal of its own, until the
  * next of its kind. {@code ./slipway test} runs tests itself, and {@link PipelineSystemTest} runs the demo.
  */
-@SystemTest(part = Part.SERVICES, seconds = 240, defaultPorts = true)
+@SystemTest(part = Part.SERVICES, defaultPorts = true)
 @Needs(Need.CURL)
 class DocumentedCommandsSystemTest {
     private static final Path ROOT = Checkout.root();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The examples in the docs of earlier releases still do what they did. */
 @Needs({Need.HISTORY, Need.CURL, Need.LINUX})
-@SystemTest(seconds = 240)
+@SystemTest
 @Timeout(value = 40, unit = TimeUnit.MINUTES) // the first run builds the releases
 class EarlierExamplesSystemTest {
     @TempDir
@@ -32,17 +32,13 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 480,
-            guards = {"cli", "client"})
+    @LongTest(guards = {"cli", "client"})
     void allOfTheLastRelease() throws Exception {
         assertUnchangedSince(PreviousRelease.LAST, example -> true);
     }
 
     @Test
-    @LongTest(
-            seconds = 240,
-            guards = {"cli", "client"})
+    @LongTest(guards = {"cli", "client"})
     void thoseOfTheSecondVersion() throws Exception {
         assertUnchangedSince(
                 PreviousRelease.V0_2,
@@ -50,9 +46,7 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 400,
-            guards = {"cli", "jobs", "marathon-api"})
+    @LongTest(guards = {"cli", "jobs", "marathon-api"})
     void thoseOfTheFirstVersion() throws Exception {
         assertUnchangedSince(PreviousRelease.V0_1, example -> true);
     }
@@ -72,7 +66,7 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 60, guards = "testing")
+    @LongTest(guards = "testing")
     void findsWhatTheSecondVersionBroke() throws Exception {
         BehaviourCheck check = new BehaviourCheck(folder, PreviousRelease.V0_1, PreviousRelease.V0_2.unpacked());
 

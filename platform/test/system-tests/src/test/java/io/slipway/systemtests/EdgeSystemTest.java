@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The package edge with HAProxy, and Pebble as its ACME server, all on loopback. */
 @Needs({Need.HAPROXY, Need.PEBBLE, Need.OPENSSL, Need.CHROMIUM})
-@SystemTest(seconds = 60)
+@SystemTest
 class EdgeSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String LOOPBACK = "127.0.0.1";

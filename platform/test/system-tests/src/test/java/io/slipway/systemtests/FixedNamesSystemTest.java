@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services that were installed without fixed names get them by an update. */
-@LongTest(
-        seconds = 100,
-        guards = {"kafka", "cassandra", "topology", "discovery"})
+@LongTest(guards = {"kafka", "cassandra", "topology", "discovery"})
 @SystemTest(part = Part.SERVICES)
 class FixedNamesSystemTest {
     private static final String ANY = ".l4lb.thisdcos.directory";

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service under load through the front door while its app is released and scaled: no request is lost. */
-@SystemTest(seconds = 60)
+@SystemTest
 class FrontDoorSystemTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int PERIOD_MS = 40;

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Teams build images with the real buildah: in jobs, and in the builds of a real controller. */
-@LongTest(
-        seconds = 120,
-        guards = {"agent", "jenkins", "jenkins-agents"})
+@LongTest(guards = {"agent", "jenkins", "jenkins-agents"})
 @SystemTest(part = Part.SERVICES)
 @Needs({Need.ROOT, Need.NAMESPACES, Need.BUILDAH, Need.IMAGES})
 class ImageBuildsSystemTest {

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with the released definitions of edge and PostgreSQL, whose JDKs are updated, moved and removed. */
 @SystemTest(part = Part.SERVICES)
-@LongTest(
-        seconds = 130,
-        guards = {"postgresql", "edge", "runtime", "agent"})
+@LongTest(guards = {"postgresql", "edge", "runtime", "agent"})
 @Needs({Need.POSTGRESQL, Need.HAPROXY})
 class JdkUpdateSystemTest {
     private final int http = Ports.free();

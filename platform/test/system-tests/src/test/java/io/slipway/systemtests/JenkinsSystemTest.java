@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@SystemTest(part = Part.JENKINS, seconds = 240, defaultPorts = true)
+@SystemTest(part = Part.JENKINS, defaultPorts = true)
 @Needs(Need.GIT)
 class JenkinsSystemTest {
     private static final String WAR = System.getenv("SLIPWAY_TEST_JENKINS_WAR");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs on a running cluster, whose process is killed shortly before a run is due. */
-@SystemTest(seconds = 60)
+@SystemTest
 class JobsSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxx");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two workers and a Kafka with TLS and users, on a cluster with TLS and logins. */
-@LongTest(seconds = 170, guards = "kafka-connect")
+@LongTest(guards = "kafka-connect")
 @SystemTest(part = Part.SERVICES)
 class KafkaConnectSystemTest {
     private static final Path CERTIFICATES =

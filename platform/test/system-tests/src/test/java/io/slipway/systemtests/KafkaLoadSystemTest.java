@@ -9,20 +9,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka acknowledges and keeps every record while its nodes are changed, with failures during each plan. */
-@LongTest(
-        seconds = 900,
-        guards = {"kafka", "services"})
+@LongTest(guards = {"kafka", "services"})
 @SystemTest(part = Part.SERVICES)
 class KafkaLoadSystemTest {
     private static final String TOPIC = "orders";
@@ -58,7 +54,6 @@ class KafkaLoadSystemTest {
     }
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void noRecordIsLostWhileNodesAreRestartedKilledReplacedAndAdded() throws Exception {
         install(0);
         assertThat(fleet.frontDoor(0).running("kafka"))

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka with TLS and users, on a cluster with TLS and logins, as the installer sets it up. */
-@LongTest(
-        seconds = 180,
-        guards = {"kafka", "autoscale"})
+@LongTest(guards = {"kafka", "autoscale"})
 @SystemTest
 class KafkaOverTlsSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);

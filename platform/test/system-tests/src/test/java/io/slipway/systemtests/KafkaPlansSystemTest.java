@@ -12,20 +12,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A Kafka service that an earlier release has founded gets a dynamic quorum, is scaled in, and gets the features of the
  * present release, while a client {@link KafkaWriter writes}.
  */
-@LongTest(
-        seconds = 900,
-        guards = {"kafka", "services"})
+@LongTest(guards = {"kafka", "services"})
 @SystemTest(part = Part.SERVICES)
 class KafkaPlansSystemTest {
     /** Five before a release: then controllers also leave one after the other while a majority of others stays. */
@@ -93,7 +89,6 @@ class KafkaPlansSystemTest {
     }
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void aStaticQuorumOutlivesALostMachineAndFailuresAtEachStepOfItsMigrationAndUpgrade() {
         try (MasterFleet fleet = MasterFleet.forDataServices(folder)) {
             fleet.start();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe for Keycloak, and the mistakes that its defaults invite. */
 @SystemTest
-@LongTest(seconds = 90, guards = "access")
+@LongTest(guards = "access")
 class KeycloakSystemTest {
     @TempDir
     Path folder;

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real agent reports a task in another form than it got it, and the seal must still fit. */
-@LongTest(
-        seconds = 60,
-        guards = {"master", "agent"})
+@LongTest(guards = {"master", "agent"})
 @SystemTest
 @Needs(Need.CURL)
 class LaunchSealsSystemTest {

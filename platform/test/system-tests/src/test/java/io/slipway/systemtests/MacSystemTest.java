@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With this name of the system, Slipway takes its branches for macOS, and JDK 17 does so for starting programs. */
-@SystemTest(seconds = 8)
+@SystemTest
 class MacSystemTest {
     @Test
     void upStartsAndRunsJava(@TempDir Path folder) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A foreign framework with its own executor, and operators, all with the protobuf classes of Mesos. */
-@SystemTest(seconds = 60, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class MesosFrameworksSystemTest {
     private static final ByteString DATA = ByteString.copyFrom(new byte[] {0, -1, -128, 10});
 

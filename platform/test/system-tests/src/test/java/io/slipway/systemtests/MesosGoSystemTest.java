@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A framework and a terminal client that are made of mesos-go, the library of the dcos CLI. */
 @Needs(Need.MESOS_GO)
-@SystemTest(seconds = 60, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class MesosGoSystemTest {
     @TempDir
     Path folder;

@@ -35,9 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is. Everything is real but the controllers and their agents' programs, which are scripts, because so many JVMs would
  * overload a small machine.
  */
-@LongTest(
-        seconds = 400,
-        guards = {"allocator", "master", "placement", "batch"})
+@LongTest(guards = {"allocator", "master", "placement", "batch"})
 @SystemTest(part = Part.SERVICES)
 class MixedClusterSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);

@@ -35,9 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Alerts, service discovery and the package, with Debian's Prometheus and Alertmanager. */
 @SystemTest
-@LongTest(
-        seconds = 180,
-        guards = {"monitoring", "alerts", "problems"})
+@LongTest(guards = {"monitoring", "alerts", "problems"})
 @Needs({Need.PROMETHEUS, Need.ALERTMANAGER, Need.LOOPBACK_ADDRESSES})
 class MonitoringSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A release runs what its tags mean now, with a real engine and registries. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(
-        seconds = 130,
-        guards = {"scheduler", "probes"})
+@LongTest(guards = {"scheduler", "probes"})
 @SystemTest
 class MovedTagSystemTest {
     private static final String IMAGE = "127.0.0.1:5001/team/app:main";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS})
-@SystemTest(part = Part.SERVICES, seconds = 240)
+@SystemTest(part = Part.SERVICES)
 class NetworkFaultsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -15,18 +15,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A developer of a team follows the guide for notebooks, with a real PySpark and logins everywhere. */
 @SystemTest(part = Part.SERVICES)
-@LongTest(
-        seconds = 240,
-        guards = {"spark", "spark-connect", "batch", "timeseries"})
+@LongTest(guards = {"spark", "spark-connect", "batch", "timeseries"})
 @Needs(Need.PYSPARK)
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class NotebooksSystemTest {
     private static final Path GUIDE = Checkout.path("docs/data/notebooks.md");
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics, health, events and the diagnostics archive of a running cluster. */
-@SystemTest(seconds = 75)
+@SystemTest
 class ObserveSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SECRET = "planted-9f2c-password";

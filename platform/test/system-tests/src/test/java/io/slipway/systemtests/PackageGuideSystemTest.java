@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs all commands of the guide for authors of packages, in their order and unchanged. */
-@SystemTest(seconds = 60)
+@SystemTest
 class PackageGuideSystemTest {
     private static final Path GUIDE = Checkout.path("docs/develop/packages.md");
 

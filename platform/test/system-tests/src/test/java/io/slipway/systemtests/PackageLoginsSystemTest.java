@@ -21,20 +21,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A developer of a team installs packages without naming them, and switches their logins on and off. */
-@LongTest(
-        seconds = 390,
-        guards = {"cassandra", "timeseries", "packages", "monitoring"})
+@LongTest(guards = {"cassandra", "timeseries", "packages", "monitoring"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.CURL)
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class PackageLoginsSystemTest {
     private static final int ERROR = 0;
     private static final int READY = 2;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page of the Pekko example, with the ports of its own cluster. */
 @Needs(Need.CURL)
-@LongTest(seconds = 150, guards = "pekko")
+@LongTest(guards = "pekko")
 @SystemTest
 class PekkoSystemTest {
     private static final Path EXAMPLE = Checkout.path("examples/pekko");

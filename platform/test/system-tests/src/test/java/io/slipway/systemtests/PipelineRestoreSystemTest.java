@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Chunks on three nodes of Cassandra, under load: the nodes restart, and a backup is restored as the manual says. */
 @Needs(Need.LOOPBACK_ADDRESSES)
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 600, guards = "timeseries")
+@LongTest(guards = "timeseries")
 class PipelineRestoreSystemTest {
     private static final String RESTORE =
             "service cassandra plan start restore -p name=monday -p keyspace=timeseries --wait";

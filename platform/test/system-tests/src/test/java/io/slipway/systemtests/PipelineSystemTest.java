@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * starts and depend on each other, since starting it takes longer than all of them.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@SystemTest(part = Part.SERVICES, seconds = 240)
+@SystemTest(part = Part.SERVICES)
 class PipelineSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Path SAMPLE = Checkout.path("pipelines/timeseries/sample/crimes-1000.csv");
@@ -175,7 +175,7 @@ class PipelineSystemTest {
 
     @Test
     @Order(6)
-    @LongTest(seconds = 240, guards = "batch")
+    @LongTest(guards = "batch")
     void anotherRunOfTheBatchJobReplacesItsResult() {
         JsonNode before = succeeds("demo", "--batch", "--json").json().path("batch");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A developer follows the manual on a cluster with logins but without TLS, where tasks have no token. */
 @Needs(Need.CURL)
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 200, guards = "timeseries")
+@LongTest(guards = "timeseries")
 class PipelineTokenSystemTest {
     private static final Path GUIDE = Checkout.path("docs/data/logins.md");
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real 0.2.0 with a pipeline under load is upgraded, rolled back, upgraded for good, and its points are converted. */
 @Needs({Need.HISTORY, Need.LOOPBACK_ADDRESSES})
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 600, guards = "timeseries")
+@LongTest(guards = "timeseries")
 class PipelineUpgradeSystemTest {
     private static final Duration LONG = Duration.ofMinutes(12);
 

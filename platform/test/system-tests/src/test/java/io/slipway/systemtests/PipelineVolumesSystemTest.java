@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One of three nodes of Cassandra gets an older volume while the pipeline is under load, as 0.2.0 allowed. */
 @Needs(Need.LOOPBACK_ADDRESSES)
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 450, guards = "timeseries")
+@LongTest(guards = "timeseries")
 class PipelineVolumesSystemTest {
     private MasterFleet fleet;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent whose engine is Podman's compatible socket, on a host of its own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.PODMAN})
-@SystemTest(seconds = 60)
+@SystemTest
 class PodmanSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String IMAGE = "127.0.0.1:5000/web:1";
@@ -112,7 +112,7 @@ class PodmanSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 30, guards = "agent")
+    @LongTest(guards = "agent")
     @Needs(Need.CURL)
     void containersFindEachOtherOnUp() throws IOException {
         try (Host laptop = new Host("laptop", folder)) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of one node in a folder. */
-@LongTest(seconds = 190, guards = "postgresql")
+@LongTest(guards = "postgresql")
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class PostgresBackupsSystemTest {

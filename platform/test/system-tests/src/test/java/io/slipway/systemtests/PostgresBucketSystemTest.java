@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of three nodes in MinIO. */
-@LongTest(seconds = 130, guards = "postgresql")
+@LongTest(guards = "postgresql")
 @SystemTest(part = Part.SERVICES)
 @Needs({Need.POSTGRESQL, Need.MINIO, Need.OPENSSL})
 class PostgresBucketSystemTest {

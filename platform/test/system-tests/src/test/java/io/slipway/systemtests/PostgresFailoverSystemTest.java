@@ -29,9 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.POSTGRESQL})
 @SystemTest(part = Part.SERVICES)
-@LongTest(
-        seconds = 200,
-        guards = {"postgresql", "vips"})
+@LongTest(guards = {"postgresql", "vips"})
 class PostgresFailoverSystemTest {
     private PostgresHosts hosts;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a laptop without root, PostgreSQL runs from the laptop's programs and from an image that is made of them. */
-@LongTest(seconds = 170, guards = "postgresql")
+@LongTest(guards = "postgresql")
 @SystemTest(part = Part.SERVICES)
 @Needs({Need.POSTGRESQL, Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
 class PostgresImageSystemTest {

@@ -25,9 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.POSTGRESQL})
 @SystemTest(part = Part.SERVICES)
-@LongTest(
-        seconds = 220,
-        guards = {"postgresql", "services"})
+@LongTest(guards = {"postgresql", "services"})
 class PostgresPlansSystemTest {
     private PostgresHosts hosts;
 

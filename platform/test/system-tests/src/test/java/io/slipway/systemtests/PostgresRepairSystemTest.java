@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A single node meets wrong options, a dropped database and damaged files. */
-@LongTest(
-        seconds = 150,
-        guards = {"postgresql", "services"})
+@LongTest(guards = {"postgresql", "services"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class PostgresRepairSystemTest {

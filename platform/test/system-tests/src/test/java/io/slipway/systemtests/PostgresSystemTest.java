@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The package {@code postgresql} with its default options. */
-@SystemTest(part = Part.SERVICES, seconds = 20)
+@SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class PostgresSystemTest {
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service of the package's first release goes from Debian's PostgreSQL to version 18. */
-@LongTest(seconds = 260, guards = "postgresql")
+@LongTest(guards = "postgresql")
 @SystemTest(part = Part.SERVICES)
 @Needs({Need.POSTGRESQL, Need.POSTGRESQL_18})
 class PostgresUpgradeSystemTest {

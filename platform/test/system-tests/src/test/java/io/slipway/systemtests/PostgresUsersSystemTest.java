@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A team's developer manages users and passwords on {@code slipway up --auth}. As root, the node is confined. */
-@LongTest(
-        seconds = 70,
-        guards = {"postgresql", "access"})
+@LongTest(guards = {"postgresql", "access"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class PostgresUsersSystemTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The labels for backups of volumes give a copy from which a service comes up by itself. */
-@LongTest(seconds = 180, guards = "postgresql")
+@LongTest(guards = "postgresql")
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.POSTGRESQL)
 class PostgresVolumesSystemTest {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An app preempts a job and another app, with real processes. */
-@SystemTest(seconds = 15)
+@SystemTest
 class PrioritiesSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code apply --prune} deletes, and what it keeps. */
-@SystemTest(seconds = 40)
+@SystemTest
 class PruneSystemTest {
     private static final String APPLY = "slipway apply team ";
     private static final String FILES = """

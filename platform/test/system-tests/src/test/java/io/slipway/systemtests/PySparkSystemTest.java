@@ -27,9 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real PySpark, which contains Apache's distribution, with the package of its release. */
 @SystemTest(part = Part.SERVICES)
-@LongTest(
-        seconds = 200,
-        guards = {"spark", "spark-connect"})
+@LongTest(guards = {"spark", "spark-connect"})
 @Needs(Need.PYSPARK)
 class PySparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(15);

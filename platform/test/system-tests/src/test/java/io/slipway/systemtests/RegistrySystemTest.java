@@ -30,9 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two teams use the package {@code registry} with real Distribution, skopeo and Docker, on a host of their own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.SKOPEO, Need.OPENSSL})
-@LongTest(
-        seconds = 140,
-        guards = {"registry", "overview"})
+@LongTest(guards = {"registry", "overview"})
 @SystemTest
 class RegistrySystemTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);

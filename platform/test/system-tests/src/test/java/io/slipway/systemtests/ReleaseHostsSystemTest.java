@@ -25,9 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Releases of an app without a health check, behind the package edge with HAProxy. */
 @Needs({Need.HAPROXY, Need.CURL, Need.IMAGES})
-@LongTest(
-        seconds = 80,
-        guards = {"scheduler", "edge"})
+@LongTest(guards = {"scheduler", "edge"})
 @SystemTest
 class ReleaseHostsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Changes of four instances under constant load through edge, a virtual IP and the front door, all on loopback. */
 @Needs(Need.HAPROXY)
-@SystemTest(seconds = 60, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class ReleaseSystemTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final String LOOPBACK = "127.0.0.1";
@@ -154,9 +154,7 @@ class ReleaseSystemTest {
 
     /** Writes target/releases.md, the table of docs/ci/strategies.md. */
     @Test
-    @LongTest(
-            seconds = 200,
-            guards = {"scheduler", "routing", "edge", "probes"})
+    @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void eachStrategyWithEachFault() throws IOException {
         List<String> rows = new ArrayList<>(List.of(
                 "| strategy | new version | requests | lost | errors of the app | detected after | result |",
@@ -215,9 +213,7 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 200,
-            guards = {"scheduler", "routing", "edge", "probes"})
+    @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void scalingAndDrainingANodeLoseNothingAndAKilledTaskOnlyItsOpenRequests() {
         ConstantLoad load = new ConstantLoad(URLS);
         try (load) {
@@ -307,9 +303,7 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 90,
-            guards = {"scheduler", "routing", "edge", "probes"})
+    @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void aPodIsReleasedInStepsRolledBackAndAutoscaled() throws IOException {
         Map<String, String> urls = startPod();
         assertThat(cli("deploy", "-f", pod("second"), "--dry-run"))

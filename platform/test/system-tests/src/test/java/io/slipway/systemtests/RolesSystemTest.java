@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One master and two agents, three processes on separate loopback addresses. */
-@SystemTest(seconds = 60)
+@SystemTest
 class RolesSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";

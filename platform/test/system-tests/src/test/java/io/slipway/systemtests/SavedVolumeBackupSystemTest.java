@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * restic's repository with two backups of the volume of {@code /shop/db}. The archive is never replaced.
  */
 @Needs({Need.RESTIC, Need.LINUX})
-@SystemTest(seconds = 50, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class SavedVolumeBackupSystemTest {
     private static final Path SAVED =
             Checkout.path("platform/test/system-tests/src/test/resources/saved-volume-backup-0.3.0.tar.gz");

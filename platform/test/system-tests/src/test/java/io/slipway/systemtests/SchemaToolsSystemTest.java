@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools of users work with the OpenAPI description and the schemas of a release. */
-@SystemTest(seconds = 45)
+@SystemTest
 @Needs(Need.NODE)
 class SchemaToolsSystemTest {
     private static final Path SCHEMAS = Checkout.path("distribution/target/slipway/schemas");

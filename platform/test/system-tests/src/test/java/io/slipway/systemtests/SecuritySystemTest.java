@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster with TLS shows to those who have no credentials. */
-@SystemTest(seconds = 60)
+@SystemTest
 class SecuritySystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plan of a service goes on after its cluster was killed, and repeats no step. */
-@SystemTest(seconds = 60)
+@SystemTest
 class ServicePlansSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int NODES = 5;

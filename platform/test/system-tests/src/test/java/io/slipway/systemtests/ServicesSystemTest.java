@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An app with secrets that is reached through the front door. */
-@SystemTest(seconds = 60)
+@SystemTest
 class ServicesSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String VALUE = "s3cret 'value'";

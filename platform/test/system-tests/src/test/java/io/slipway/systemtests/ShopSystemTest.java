@@ -35,9 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * under load through edge, the front door, and the web server with a virtual IP. BusyBox plays each of the apps.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.HAPROXY})
-@LongTest(
-        seconds = 240,
-        guards = {"scheduler", "edge"})
+@LongTest(guards = {"scheduler", "edge"})
 @SystemTest
 class ShopSystemTest {
     private static final Duration SOON = Duration.ofMinutes(5);

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Short names between two agents, each on its own host with an engine, nftables and the node's DNS. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(
-        seconds = 40,
-        guards = {"dns", "vips", "topology"})
+@LongTest(guards = {"dns", "vips", "topology"})
 @SystemTest
 class ShortNamesSystemTest {
     private static final String IMAGE = "'docker':{'image':'test-web'}";

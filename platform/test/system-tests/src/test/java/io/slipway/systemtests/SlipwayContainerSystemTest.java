@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Users' tests with {@link SlipwayContainer}, on an engine with its own network. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(seconds = 90, guards = "testcontainers")
+@LongTest(guards = "testcontainers")
 @SystemTest
 class SlipwayContainerSystemTest {
     /** Pipes an archive with this machine's Java, Docker and basic programs into a command. */

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Spark on three masters and four agents, while parts of the cluster fail. */
-@LongTest(
-        seconds = 360,
-        guards = {"spark", "framework"})
+@LongTest(guards = {"spark", "framework"})
 @SystemTest(part = Part.SERVICES)
 class SparkFailuresSystemTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);

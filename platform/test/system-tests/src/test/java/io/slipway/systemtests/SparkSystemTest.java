@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Spark programs on a cluster whose Spark service has a token. */
-@SystemTest(part = Part.SERVICES, seconds = 240)
+@SystemTest(part = Part.SERVICES)
 class SparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(4);
     private static final String TOKEN = "a-token-for-spark";
@@ -136,7 +136,7 @@ class SparkSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 50, guards = "spark")
+    @LongTest(guards = "spark")
     void aSupervisedDriverStartsAgainAfterItWasKilled() throws IOException {
         Path signal = folder.resolve("again");
         String id = submit(signal, "--supervise");
@@ -156,7 +156,7 @@ class SparkSystemTest {
 
     /** The driver's UI while it runs, and the history server's afterwards. */
     @Test
-    @LongTest(seconds = 50, guards = "spark")
+    @LongTest(guards = "spark")
     void theFrontDoorShowsSparksOwnPages() throws IOException {
         Path events = Files.createDirectories(folder.resolve("events"));
         done(slipway.cli("package", "update", "spark", "--set", "history.folder=" + events.toUri(), "--wait"));
@@ -227,7 +227,7 @@ class SparkSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 50, guards = "spark")
+    @LongTest(guards = "spark")
     void anApplicationEndsWithTheReasonIfItsExecutorsDoNotStart() throws IOException {
         String id =
                 submit(folder.resolve("never"), "--conf", "spark.executor.extraJavaOptions=-agentlib:no-such-agent");

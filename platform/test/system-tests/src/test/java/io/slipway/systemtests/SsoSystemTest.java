@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Single sign-on with a real provider. */
-@SystemTest(seconds = 25)
+@SystemTest
 @Needs({Need.GLEWLWYD, Need.OPENSSL})
 class SsoSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -79,7 +79,7 @@ class SsoSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 40, guards = "access")
+    @LongTest(guards = "access")
     void aLoginOutlivesTheLeaderAndMastersStartWhileAProviderWithAPrivateCaHangs() throws Exception {
         Path first = Files.writeString(folder.resolve("admin"), "admin:" + TlsCluster.ADMIN_HASH);
         try (Glewlwyd provider = new Glewlwyd(folder.resolve("provider"), true);

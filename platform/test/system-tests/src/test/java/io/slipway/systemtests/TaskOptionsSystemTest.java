@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readiness checks, checks and limits of processes, and commands in them. */
-@SystemTest(seconds = 60, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class TaskOptionsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code dcos task} and {@code dcos node} ask for, with a master and an agent in processes of their own. */
-@SystemTest(seconds = 60)
+@SystemTest
 class TaskOutputSystemTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A team's developer installs real Spark and real build agents, and an app of a higher priority preempts both. */
-@LongTest(
-        seconds = 180,
-        guards = {"spark", "jenkins", "jenkins-agents", "allocator"})
+@LongTest(guards = {"spark", "jenkins", "jenkins-agents", "allocator"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.ROOT)
 class TeamBatchSystemTest {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An admin opens the web pages of teams in Chromium. They work, and cannot use the admin's login. */
-@SystemTest(seconds = 45)
+@SystemTest
 @Needs({Need.CHROMIUM, Need.BUSYBOX})
 class TeamPagesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -231,9 +231,7 @@ class TeamPagesSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 120,
-            guards = {"frontdoor", "routing", "jenkins", "spark"})
+    @LongTest(guards = {"frontdoor", "routing", "jenkins", "spark"})
     void theControllerAndSparkOfATeamWork() throws IOException {
         ann.put(
                 "/secrets/v1/secret/default/shop/account",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a team on {@code slipway up --auth}: from a path that has data already to its removal. */
-@SystemTest(seconds = 30)
+@SystemTest
 class TeamsSystemTest {
     private static final Duration SOON = Duration.ofSeconds(120);
     private static final String PASSWORD = "a long password of ann";
@@ -52,9 +52,7 @@ class TeamsSystemTest {
     }
 
     @Test
-    @LongTest(
-            seconds = 70,
-            guards = {"access"})
+    @LongTest(guards = {"access"})
     void realDiskUseCountsAndLogsEndWithTheTeam() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"), "--auth")) {
             admin = slipway;

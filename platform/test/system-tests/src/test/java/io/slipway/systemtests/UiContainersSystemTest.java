@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the web UI does with a real container engine, and with an agent in a process of its own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CHROMIUM})
-@LongTest(seconds = 90, guards = "ui")
+@LongTest(guards = "ui")
 @SystemTest
 class UiContainersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);

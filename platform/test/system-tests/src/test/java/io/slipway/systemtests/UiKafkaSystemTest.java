@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real broker from the catalogue of the web UI. It needs a cluster without logins, or with TLS. */
 @Needs(Need.CHROMIUM)
-@LongTest(seconds = 90, guards = "ui")
+@LongTest(guards = "ui")
 @SystemTest
 class UiKafkaSystemTest {
     @Test

@@ -343,7 +343,7 @@ abstract class UiPagesAndLimits extends UiPart {
     }
 
     @Test
-    @LongTest(seconds = 20, guards = "ui")
+    @LongTest(guards = "ui")
     void aGroupHasVersionsAndOneLogAndItsNodeShowsWhatItUses() {
         for (String word : List.of("first", "second")) {
             send(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Need.CHROMIUM)
-@SystemTest(seconds = 240, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class UiSystemTest {
     private Slipway slipway;
     private UiBrowser ui;

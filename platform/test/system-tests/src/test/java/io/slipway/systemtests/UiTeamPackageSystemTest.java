@@ -12,9 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The form of a package, for a developer of a team. */
 @SystemTest
-@LongTest(
-        seconds = 20,
-        guards = {"ui", "packages"})
+@LongTest(guards = {"ui", "packages"})
 @Needs(Need.CHROMIUM)
 class UiTeamPackageSystemTest {
     @TempDir

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Short names lead to all ports on a {@code slipway up} without root. The containers use this machine's programs. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.SHOP_IMAGES})
-@LongTest(
-        seconds = 80,
-        guards = {"dns", "vips", "node"})
+@LongTest(guards = {"dns", "vips", "node"})
 @SystemTest
 class UpAllPortsSystemTest {
     private static final String SERVER = """

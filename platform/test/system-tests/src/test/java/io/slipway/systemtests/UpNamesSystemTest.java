@@ -16,9 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Containers and processes find each other on a plain {@code slipway up}. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(
-        seconds = 110,
-        guards = {"dns", "vips", "node"})
+@LongTest(guards = {"dns", "vips", "node"})
 @SystemTest
 class UpNamesSystemTest {
     private static final String PAGE = "in the image";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code slipway up}: apps over HTTP, recovery, and errors with homes and ports. */
-@SystemTest(seconds = 60, journey = true, defaultPorts = true)
+@SystemTest(journey = true, defaultPorts = true)
 class UpSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String SLEEPER = "{\"id\":\"/sleeper\",\"cmd\":\"sleep 3600\",\"cpus\":0.01,\"mem\":16,"

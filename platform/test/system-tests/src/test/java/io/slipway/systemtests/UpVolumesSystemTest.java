@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On {@code slipway up} without root, the files of containers belong to users whom the agent cannot act for. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.RESTIC})
-@LongTest(seconds = 120, guards = "agent")
+@LongTest(guards = "agent")
 @SystemTest
 class UpVolumesSystemTest {
     private static final String STATE = "echo $(stat -c %u:%g:%a /db /db/seed /db/base/rows) $(md5sum /db/base/rows)";

@@ -15,10 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -26,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Finalizing then ends the way back, unless both releases have the same format level.
  */
 @Needs(Need.HISTORY)
-@SystemTest(seconds = 120)
+@SystemTest
 class UpgradeSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String FORMAT = "/system/v1/format";
@@ -44,21 +42,18 @@ class UpgradeSystemTest {
     private Map<String, Long> tasks;
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES) // the first run builds the previous release
     void rollbackWorksUntilTheUpgradeIsFinalized() {
         upgradeFrom(PreviousRelease.LAST);
     }
 
     @Test
-    @LongTest(seconds = 120, guards = "replication")
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @LongTest(guards = "replication")
     void anUpgradeFromFormatLevelTwoCanGoBackUntilItIsFinalized() {
         upgradeFrom(PreviousRelease.V0_2);
     }
 
     @Test
-    @LongTest(seconds = 120, guards = "replication")
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @LongTest(guards = "replication")
     void anUpgradeMaySkipAReleaseAndStillGoBack() {
         upgradeFrom(PreviousRelease.V0_1);
     }

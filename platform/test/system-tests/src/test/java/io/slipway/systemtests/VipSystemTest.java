@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters with the proxy and two agents with nftables, each on a host of its own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DNS_CLIENTS})
-@SystemTest(seconds = 60)
+@SystemTest
 class VipSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String NAME = "web.marathon.l4lb.thisdcos.directory";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Persistent volumes of apps and pods, their reservations, and further disks. */
-@SystemTest(seconds = 60, defaultPorts = true)
+@SystemTest(defaultPorts = true)
 class VolumesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 

@@ -23,9 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An agent and a user who were told of one master lose that one, and then all three. */
 @Needs(Need.HAPROXY)
 @SystemTest
-@LongTest(
-        seconds = 90,
-        guards = {"agent", "edge", "membership"})
+@LongTest(guards = {"agent", "edge", "membership"})
 class WithoutMastersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String SERVE = """

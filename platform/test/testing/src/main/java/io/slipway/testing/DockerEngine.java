@@ -243,7 +243,7 @@ public final class DockerEngine implements AutoCloseable {
         if (first != null) {
             first.destroyForcibly();
             try {
-                if (!first.waitFor(60, TimeUnit.SECONDS)) {
+                if (!first.waitFor(Await.seconds(), TimeUnit.SECONDS)) {
                     throw new AssertionError("the Docker engine does not end");
                 }
             } catch (InterruptedException e) {

@@ -6,18 +6,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Marks a {@link SystemTest}, or a method of one, that runs only with {@code --long} or when CI has time for it. */
+/** Marks a {@link SystemTest}, or a method of one, that CI leaves to the nightly run with {@code --long}. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(LongTest.TAG)
 public @interface LongTest {
     String TAG = "long";
 
-    /** About how long it takes. CI starts it only if that fits. */
-    int seconds();
-
     /**
-     * The modules whose changes it must see first, by the name of a folder at any depth: {@code postgresql} stands for
+     * The modules for whose changes {@code --guards} runs it, by the name of a folder at any depth: {@code postgresql} stands for
      * the program and for the package.
      */
     String[] guards();

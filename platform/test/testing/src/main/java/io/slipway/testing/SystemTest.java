@@ -16,9 +16,6 @@ import org.junit.jupiter.api.Tag;
 public @interface SystemTest {
     Part part() default Part.SYSTEM;
 
-    /** About how long the class takes without its {@link LongTest long tests}. The longest classes start first. */
-    int seconds() default 0;
-
     /** Whether a plain {@code ./slipway test} runs the class. It must then need only a JDK, and no root. */
     boolean journey() default false;
 

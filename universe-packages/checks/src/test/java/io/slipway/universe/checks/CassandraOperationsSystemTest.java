@@ -10,14 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on real Cassandra nodes, and restorations into another number of nodes. */
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
-@LongTest(seconds = 300, guards = "cassandra")
+@LongTest(guards = "cassandra")
 @SystemTest(part = Part.SERVICES)
 class CassandraOperationsSystemTest {
     @TempDir

@@ -26,12 +26,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Cassandra nodes, and KairosDB on one, from the packages' templates. */
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
-@SystemTest(part = Part.SERVICES, seconds = 240)
+@SystemTest(part = Part.SERVICES)
 class CassandraSystemTest {
     @TempDir
     Path folder;
@@ -199,7 +197,7 @@ class CassandraSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 300, guards = "cassandra")
+    @LongTest(guards = "cassandra")
     void threeNodesOnTwoHostsSurviveReplacementAndScaleIn() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes =

@@ -12,19 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Kafka node with users and TLS. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
-@SystemTest(part = Part.SERVICES, seconds = 60)
+@SystemTest(part = Part.SERVICES)
 class KafkaSecuritySystemTest {
     /** A certificate for this machine, its key, and the authority that has issued it. */
     private static final Path CERTIFICATES =

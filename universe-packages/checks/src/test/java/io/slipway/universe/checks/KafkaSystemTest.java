@@ -32,12 +32,10 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Kafka nodes from the package's template. */
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
-@SystemTest(part = Part.SERVICES, seconds = 240)
+@SystemTest(part = Part.SERVICES)
 class KafkaSystemTest {
     private static final String SMALL = "'heap':128,'mem':384";
 
@@ -179,7 +177,7 @@ class KafkaSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 150, guards = "kafka")
+    @LongTest(guards = "kafka")
     void threeNodesSurviveTheLossOfTheirLeaderAndOfItsData() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes = cluster.install("kafka", "{'node':{'count':3," + SMALL + "}}");

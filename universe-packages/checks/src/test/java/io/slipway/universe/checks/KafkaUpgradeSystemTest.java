@@ -9,19 +9,16 @@ import io.slipway.universe.kafka.operation.ControllerRegistrations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Kafka node whose cluster was founded by an earlier release. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
-@SystemTest(part = Part.SERVICES, seconds = 60)
+@SystemTest(part = Part.SERVICES)
 class KafkaUpgradeSystemTest {
     private static final String FEATURE = "metadata.version";
 

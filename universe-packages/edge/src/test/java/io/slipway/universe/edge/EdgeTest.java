@@ -22,12 +22,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a real HAProxy on loopback. */
-@Timeout(180)
 @Needs({Need.HAPROXY, Need.OPENSSL})
 @SlowTest
 class EdgeTest extends EdgeFixture {

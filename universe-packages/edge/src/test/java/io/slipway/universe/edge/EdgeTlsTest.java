@@ -30,10 +30,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What needs certificates, with a real HAProxy on loopback. */
-@Timeout(180)
 @Needs({Need.HAPROXY, Need.OPENSSL})
 @SlowTest
 class EdgeTlsTest extends EdgeFixture {

@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a real HAProxy does, and what edge reports, when tasks or their hosts are lost. */
-@Timeout(180)
 @Needs(Need.HAPROXY)
 class LostBackendsTest extends EdgeFixture {
     LostBackendsTest() throws IOException {}

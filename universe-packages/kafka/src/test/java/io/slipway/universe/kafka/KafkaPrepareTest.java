@@ -22,10 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class KafkaPrepareTest {
     private static final InetAddress LOCAL = InetAddress.getLoopbackAddress();
     private static final String DYNAMIC = "controller.quorum.bootstrap.servers=";

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real Prometheus, started by the scripts of the package monitoring, evaluates the rules of the manual. */
-@SystemTest(seconds = 15)
+@SystemTest
 @Needs(Need.PROMETHEUS)
 class DataAlertsTest {
     private static final Path FILES = Checkout.path("universe-packages/packages/M/monitoring/1/files");

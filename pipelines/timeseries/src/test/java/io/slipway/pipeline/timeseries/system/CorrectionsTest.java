@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The City corrects crimes: the id stays the same, all other fields may change. */
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class CorrectionsTest {
     private static final String HEADER = "ID,Date,Primary Type,District,Arrest";
     private static final String OTHER = "90000002,10/18/2015 11:50:00 PM,THEFT,003,false";

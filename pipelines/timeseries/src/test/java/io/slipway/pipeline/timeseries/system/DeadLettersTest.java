@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 100)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class DeadLettersTest {
     @TempDir
     private Path folder;

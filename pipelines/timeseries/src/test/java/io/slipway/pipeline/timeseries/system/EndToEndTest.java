@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class EndToEndTest {
     private static final LocalDate DAY = LocalDate.of(2025, 10, 17);
 
@@ -91,7 +91,7 @@ class EndToEndTest {
     }
 
     @Test
-    @LongTest(seconds = 20, guards = "timeseries")
+    @LongTest(guards = "timeseries")
     void twoSinksShareThePartitionsAndOneContinuesAlone(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(20_000, 4, DAY, 100, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
@@ -124,7 +124,7 @@ class EndToEndTest {
     }
 
     @Test
-    @LongTest(seconds = 20, guards = "timeseries")
+    @LongTest(guards = "timeseries")
     void readsGithubEvents(Servers servers) throws IOException {
         var events = new StringBuilder();
         for (int i = 0; i < 40; i++) {

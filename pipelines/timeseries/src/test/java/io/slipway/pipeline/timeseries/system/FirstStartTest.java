@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** New keyspaces on a real Cassandra, compared with one that Flyway has migrated as release 0.3.0 does. */
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 40)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class FirstStartTest {
     private static final List<String> OF_ROWS = List.of("points", "series_ends", "series", "buckets");
 

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the results with those of a real KairosDB for the same points. */
 @ExtendWith(Servers.Extension.class)
-@LongTest(
-        seconds = 60,
-        guards = {"timeseries", "kairosdb"})
+@LongTest(guards = {"timeseries", "kairosdb"})
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class KairosParityTest {
     private static final long T = 1_445_208_600_000L;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and export.
  */
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class OwnDataTest {
     private static final int ROWS = 4000;
     private static final Instant START =

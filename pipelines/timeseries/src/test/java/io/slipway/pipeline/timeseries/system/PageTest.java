@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page in a real browser, with the real API and points in memory. */
 @Needs(Need.CHROMIUM)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class PageTest {
     private static final int MAX_POINTS = 100;
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Rows, their conversion, and chunks on a real Cassandra, in a keyspace with the tables of release 0.1.0. */
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 20)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class PointStoreTest {
     @Test
     void keepsOldPointsAndAddsTheNewTables(Servers servers) {

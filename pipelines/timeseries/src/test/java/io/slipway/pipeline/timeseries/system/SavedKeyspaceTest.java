@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Today's programs on the {@link SavedKeyspace}. */
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 15)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class SavedKeyspaceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

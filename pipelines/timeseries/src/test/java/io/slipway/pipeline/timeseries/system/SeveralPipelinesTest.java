@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Installations beside one of release 0.2.0, with real Kafka and Cassandra. Only the cluster's list of apps is a fake. */
 @ExtendWith(Servers.Extension.class)
-@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 20)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class SeveralPipelinesTest {
     private static final String EARLIER_DEFINITION = "";
     private static final String DEFAULTS = "group,keyspace";
@@ -117,7 +117,7 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(seconds = 30, guards = "timeseries")
+    @LongTest(guards = "timeseries")
     void retentionSparesHiddenAndRemovedInstallations() throws IOException {
         installFirst("hidden");
         Object first = apps.remove("/first");
@@ -132,7 +132,7 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(seconds = 70, guards = "timeseries")
+    @LongTest(guards = "timeseries")
     void aNewInstallationHasItsOwnKeyspaceAndGroupAlsoOnTheTopicOfAnother() throws IOException {
         installFirst("beside");
         try (Pipeline second = install("/new-one", "fresh", DEFAULTS)) {
@@ -158,7 +158,7 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(seconds = 40, guards = "timeseries")
+    @LongTest(guards = "timeseries")
     void anUnrecordedInstallationFindsItsKeyspaceAndGroupAfterAnUninstall() throws IOException {
         installFirst("returning");
         try (Pipeline before = install("/again", "sensors", EARLIER_DEFINITION)) {

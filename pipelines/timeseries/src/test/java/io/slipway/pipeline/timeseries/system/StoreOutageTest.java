@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Servers.Extension.class)
-@LongTest(seconds = 90, guards = "timeseries")
+@LongTest(guards = "timeseries")
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class StoreOutageTest {
     @TempDir

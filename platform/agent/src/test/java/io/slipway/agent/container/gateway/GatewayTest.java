@@ -31,12 +31,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both ends of a gateway, with loopback as the containers' network. */
 @Needs(Need.LOOPBACK_ADDRESSES)
-@Timeout(120)
 class GatewayTest implements ClusterAccess {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final Subnet SUBNET = Subnet.parse("127.77.0.0/24");

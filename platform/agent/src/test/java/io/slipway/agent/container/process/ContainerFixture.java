@@ -100,6 +100,6 @@ final class ContainerFixture {
         containers.close();
         loop.close();
         blocking.shutdownNow();
-        blocking.awaitTermination(10, TimeUnit.SECONDS);
+        blocking.awaitTermination(Await.seconds(), TimeUnit.SECONDS);
     }
 }

@@ -19,12 +19,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.sonatype.plexus.components.cipher.DefaultPlexusCipher;
 import org.sonatype.plexus.components.cipher.PlexusCipherException;
 
-@Timeout(60)
 class MavenSettingsTest {
     private static final String BASIC =
             "Basic " + Base64.getEncoder().encodeToString("joe:hush".getBytes(java.nio.charset.StandardCharsets.UTF_8));

@@ -15,6 +15,7 @@ import io.slipway.http.ServerSentEvents;
 import io.slipway.http.testing.RecordedStream;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.net.Socket;
@@ -113,7 +114,7 @@ class HttpServerTest {
                         "made".getBytes(UTF_8))),
                 Blocking.THREADS);
 
-        HttpResponse.Full whole = answer.orTimeout(60, TimeUnit.SECONDS).join();
+        HttpResponse.Full whole = answer.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
         assertThat(whole.status()).isEqualTo(201);
         assertThat(whole.text()).isEqualTo("made");
         assertThat(whole.headers().first("location")).contains("/x");
@@ -240,12 +241,12 @@ class HttpServerTest {
 
         assertThat(stream.status()).isEqualTo(200);
         assertThat(stream.headers().first("content-type")).contains("text/event-stream;charset=utf-8");
-        sink.get(60, TimeUnit.SECONDS).send(ServerSentEvents.event("one", "{}"));
+        sink.get(Await.seconds(), TimeUnit.SECONDS).send(ServerSentEvents.event("one", "{}"));
         stream.await("event: one\r\ndata: {}\r\n\r\n");
-        sink.get(60, TimeUnit.SECONDS).send("two".getBytes(UTF_8));
+        sink.get(Await.seconds(), TimeUnit.SECONDS).send("two".getBytes(UTF_8));
         stream.await("two");
-        sink.get(60, TimeUnit.SECONDS).close();
-        assertThat(stream.end().get(60, TimeUnit.SECONDS)).isEmpty();
+        sink.get(Await.seconds(), TimeUnit.SECONDS).close();
+        assertThat(stream.end().get(Await.seconds(), TimeUnit.SECONDS)).isEmpty();
     }
 
     @Test
@@ -269,14 +270,14 @@ class HttpServerTest {
         RecordedStream stream = new RecordedStream();
         HttpTransport.StreamHandle handle = client.stream(HttpRequest.get("/"), stream);
         stream.status();
-        sink.get(60, TimeUnit.SECONDS).onClose(() -> closed.complete(null));
+        sink.get(Await.seconds(), TimeUnit.SECONDS).onClose(() -> closed.complete(null));
         handle.close();
 
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (sink.get(60, TimeUnit.SECONDS).send(ServerSentEvents.heartbeat()) && System.nanoTime() < deadline) {
+        while (sink.get(Await.seconds(), TimeUnit.SECONDS).send(ServerSentEvents.heartbeat()) && System.nanoTime() < deadline) {
             Thread.onSpinWait();
         }
-        closed.get(60, TimeUnit.SECONDS);
+        closed.get(Await.seconds(), TimeUnit.SECONDS);
     }
 
     @Test
@@ -289,7 +290,7 @@ class HttpServerTest {
             assertThat(closed).isNotDone();
         }
 
-        closed.get(60, TimeUnit.SECONDS);
+        closed.get(Await.seconds(), TimeUnit.SECONDS);
     }
 
     @Test
@@ -312,7 +313,7 @@ class HttpServerTest {
         socket.setSoTimeout(10_000);
         socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
         assertThat(upToEmptyLine(socket)).startsWith("HTTP/1.1 200");
-        return sink.get(60, TimeUnit.SECONDS);
+        return sink.get(Await.seconds(), TimeUnit.SECONDS);
     }
 
     private static String upToEmptyLine(Socket socket) throws IOException {
@@ -337,16 +338,16 @@ class HttpServerTest {
         })));
         try (Socket slow = new Socket("127.0.0.1", server.port())) {
             slow.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
-            opened.get(60, TimeUnit.SECONDS);
+            opened.get(Await.seconds(), TimeUnit.SECONDS);
             byte[] piece = new byte[64 * 1024];
             int sent = 0;
-            while (sink.get(60, TimeUnit.SECONDS).send(piece)) {
+            while (sink.get(Await.seconds(), TimeUnit.SECONDS).send(piece)) {
                 sent++;
                 assertThat(sent)
                         .as("the memory used for a client that does not read")
                         .isLessThan(1000);
             }
-            closed.get(60, TimeUnit.SECONDS);
+            closed.get(Await.seconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -380,15 +381,15 @@ class HttpServerTest {
         client.stream(HttpRequest.get("/stream"), stream);
         stream.status();
         CompletableFuture<HttpResponse.Full> answer = client.send(HttpRequest.get("/slow"));
-        asked.get(60, TimeUnit.SECONDS);
+        asked.get(Await.seconds(), TimeUnit.SECONDS);
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(patient::close, Blocking.THREADS);
 
-        assertThat(stream.end().get(60, TimeUnit.SECONDS)).isEmpty();
+        assertThat(stream.end().get(Await.seconds(), TimeUnit.SECONDS)).isEmpty();
         assertThatThrownBy(() -> stopped.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         slow.complete(HttpResponse.text(200, "after all"));
-        assertThat(answer.get(60, TimeUnit.SECONDS).text()).isEqualTo("after all");
-        stopped.get(60, TimeUnit.SECONDS);
-        assertThatThrownBy(() -> client.send(HttpRequest.get("/")).get(60, TimeUnit.SECONDS))
+        assertThat(answer.get(Await.seconds(), TimeUnit.SECONDS).text()).isEqualTo("after all");
+        stopped.get(Await.seconds(), TimeUnit.SECONDS);
+        assertThatThrownBy(() -> client.send(HttpRequest.get("/")).get(Await.seconds(), TimeUnit.SECONDS))
                 .hasCauseInstanceOf(IOException.class);
     }
 
@@ -403,15 +404,15 @@ class HttpServerTest {
         HttpRequest large = HttpRequest.of("POST", "/v2/apps", Headers.NONE, new byte[1000]);
         var first = client.send(large);
         var second = client.send(large);
-        assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(inside.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
 
-        HttpResponse.Full refused = client.send(large).get(60, TimeUnit.SECONDS);
+        HttpResponse.Full refused = client.send(large).get(Await.seconds(), TimeUnit.SECONDS);
         assertThat(refused.status()).isEqualTo(429);
         assertThat(refused.headers().first("Retry-After")).contains("1");
 
         answer.complete(HttpResponse.empty(204));
-        assertThat(first.get(60, TimeUnit.SECONDS).status()).isEqualTo(204);
-        assertThat(second.get(60, TimeUnit.SECONDS).status()).isEqualTo(204);
+        assertThat(first.get(Await.seconds(), TimeUnit.SECONDS).status()).isEqualTo(204);
+        assertThat(second.get(Await.seconds(), TimeUnit.SECONDS).status()).isEqualTo(204);
         assertThat(untilAccepted(large)).isEqualTo(204);
     }
 
@@ -419,7 +420,7 @@ class HttpServerTest {
     private int untilAccepted(HttpRequest request) throws Exception {
         int status = 429;
         for (int i = 0; i < 1000 && status == 429; i++) {
-            status = client.send(request).get(60, TimeUnit.SECONDS).status();
+            status = client.send(request).get(Await.seconds(), TimeUnit.SECONDS).status();
         }
         return status;
     }
@@ -471,10 +472,10 @@ class HttpServerTest {
         nobody.stream(HttpRequest.get("/x"), stream);
 
         String wanted = "GET http://127.0.0.1:" + free + "/x: connection refused; check that the server runs";
-        assertThatThrownBy(() -> nobody.send(HttpRequest.get("/x")).get(60, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> nobody.send(HttpRequest.get("/x")).get(Await.seconds(), TimeUnit.SECONDS))
                 .hasCauseInstanceOf(IOException.class)
                 .hasMessageContaining(wanted);
-        assertThat(stream.end().get(60, TimeUnit.SECONDS)).contains(wanted);
+        assertThat(stream.end().get(Await.seconds(), TimeUnit.SECONDS)).contains(wanted);
         assertThatThrownBy(() -> new NetworkTransport(URI.create("localhost:7070")))
                 .hasMessageContaining("expected such as http://127.0.0.1:7070");
     }
@@ -487,9 +488,9 @@ class HttpServerTest {
         RecordedStream stream = new RecordedStream();
         hasty.stream(HttpRequest.get("/x"), stream);
 
-        assertThatThrownBy(() -> hasty.send(HttpRequest.get("/x")).get(60, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> hasty.send(HttpRequest.get("/x")).get(Await.seconds(), TimeUnit.SECONDS))
                 .hasMessageContaining("no response within 1000 ms");
-        assertThat(stream.end().get(60, TimeUnit.SECONDS)).contains("no response within 1000 ms");
+        assertThat(stream.end().get(Await.seconds(), TimeUnit.SECONDS)).contains("no response within 1000 ms");
     }
 
     private static HttpHandler streaming(CompletableFuture<HttpResponse.StreamSink> sink) {
@@ -502,7 +503,7 @@ class HttpServerTest {
     }
 
     private HttpResponse.Full send(HttpRequest request) {
-        return client.send(request).orTimeout(60, TimeUnit.SECONDS).join();
+        return client.send(request).orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
     }
 
     private String raw(String request) throws IOException {

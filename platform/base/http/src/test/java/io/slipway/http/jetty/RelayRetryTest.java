@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Servers;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +85,7 @@ class RelayRetryTest {
     private HttpResponse.Full ask(String method, int bytes) {
         return new NetworkTransport(URI.create("http://127.0.0.1:" + proxy.port()))
                 .send(HttpRequest.of(method, "/a", Headers.NONE, new byte[bytes]))
-                .orTimeout(30, TimeUnit.SECONDS)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                 .join();
     }
 
@@ -149,11 +150,11 @@ class RelayRetryTest {
 
             CompletableFuture<Void> first = hangUp(broken);
             assertThat(ask("GET", 0).text()).isEqualTo("GET 0");
-            first.get(20, TimeUnit.SECONDS);
+            first.get(Await.seconds(), TimeUnit.SECONDS);
             for (String method : List.of("POST", "DELETE")) {
                 CompletableFuture<Void> next = hangUp(broken);
                 HttpResponse.Full lost = ask(method, 5);
-                next.get(20, TimeUnit.SECONDS);
+                next.get(Await.seconds(), TimeUnit.SECONDS);
                 assertThat(lost.status()).isEqualTo(502);
                 assertThat(lost.text())
                         .contains("the service at " + at(broken.getLocalPort()) + " did not respond: it closed the"

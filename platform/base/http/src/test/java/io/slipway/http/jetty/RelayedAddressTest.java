@@ -6,6 +6,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Servers;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.testing.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -92,7 +93,7 @@ class RelayedAddressTest {
             answer = new String(caller.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
         assertThat(answer).startsWith("HTTP/1.1 204");
-        assertThat(seen.get(20, TimeUnit.SECONDS)).isEqualTo("GET " + passed + " HTTP/1.1");
+        assertThat(seen.get(Await.seconds(), TimeUnit.SECONDS)).isEqualTo("GET " + passed + " HTTP/1.1");
     }
 
     private String answerOne() {

@@ -14,6 +14,7 @@ import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.pem.Pem;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -112,7 +113,7 @@ class TlsTest {
         Duration limit = Duration.ofSeconds(60);
         return new NetworkTransport(URI.create(url), limit, limit, Optional.of(context))
                 .send(HttpRequest.get("/"))
-                .orTimeout(20, TimeUnit.SECONDS)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                 .join()
                 .text();
     }
@@ -149,7 +150,7 @@ class TlsTest {
                                 Optional.of(
                                         TlsContexts.trusting(List.of(node("m1").root()))))
                         .send(claim.withPeer(new Peer("prod", Peer.Role.MASTER, "m1")))
-                        .orTimeout(20, TimeUnit.SECONDS)
+                        .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                         .join()
                         .text())
                 .isEqualTo("nobody");

@@ -12,6 +12,7 @@ import io.slipway.replication.Shell;
 import io.slipway.runtime.format.Since;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ class FormatLevelTest {
 
         /** Returns the number of records afterwards. */
         int write(Change... changes) {
-            Counter core = leads.orTimeout(60, TimeUnit.SECONDS).join();
+            Counter core = leads.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
             shell.submit((state, now) -> new Decision<>(List.of(changes), List.of(), true))
                     .join();
             return core.count.get();

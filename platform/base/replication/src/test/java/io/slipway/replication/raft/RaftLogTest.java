@@ -14,6 +14,7 @@ import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -391,7 +392,7 @@ class RaftLogTest extends LogContract {
                         1,
                         null,
                         3000))
-                .get(60, TimeUnit.SECONDS);
+                .get(Await.seconds(), TimeUnit.SECONDS);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class VoteFileTest {
             while (component.term() < 0) {
                 Thread.onSpinWait();
             }
-            component.append(line).orTimeout(20, TimeUnit.SECONDS).join();
+            component.append(line).orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
             return List.copyOf(component.lines());
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,7 @@ class ThreadEventLoopTest {
             }
             loop.execute(() -> last.complete(loop.inLoop()));
 
-            assertThat(last.get(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(last.get(Await.seconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(seen).hasSize(100).isSorted();
             assertThat(loop.inLoop()).isFalse();
         }
@@ -42,7 +43,7 @@ class ThreadEventLoopTest {
             });
             loop.execute(() -> after.complete(true));
 
-            assertThat(after.get(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(after.get(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -55,7 +56,7 @@ class ThreadEventLoopTest {
             });
             loop.execute(() -> after.complete(true));
 
-            assertThat(after.get(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(after.get(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -104,7 +105,7 @@ class ThreadEventLoopTest {
             loop.schedule(Duration.ZERO, () -> seen.add("timer"));
             release.countDown();
 
-            done.get(60, TimeUnit.SECONDS);
+            done.get(Await.seconds(), TimeUnit.SECONDS);
             assertThat(seen).containsExactly("timer", "mailbox");
         }
     }
@@ -151,14 +152,14 @@ class ThreadEventLoopTest {
             dropped.cancel();
             nanos.set(Duration.ofMillis(20).toNanos());
 
-            done.get(60, TimeUnit.SECONDS);
+            done.get(Await.seconds(), TimeUnit.SECONDS);
             assertThat(seen).containsExactly("first", "second");
         }
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
         try {
-            assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

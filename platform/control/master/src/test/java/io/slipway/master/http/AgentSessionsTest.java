@@ -24,6 +24,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,7 @@ class AgentSessionsTest {
         }
 
         String next() throws InterruptedException {
-            String record = records.poll(60, TimeUnit.SECONDS);
+            String record = records.poll(Await.seconds(), TimeUnit.SECONDS);
             assertThat(record).as("a record within 10 s").isNotNull();
             return record;
         }
@@ -166,12 +167,12 @@ class AgentSessionsTest {
     private HttpResponse.Full send(Headers headers, String body) {
         return transport
                 .send(request(headers, body))
-                .orTimeout(60, TimeUnit.SECONDS)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                 .join();
     }
 
     private boolean isConnected() {
-        return master.view().orTimeout(60, TimeUnit.SECONDS).join().agents().stream()
+        return master.view().orTimeout(Await.seconds(), TimeUnit.SECONDS).join().agents().stream()
                 .anyMatch(agent -> agent.info().hostname().equals("far") && agent.connected());
     }
 
@@ -188,7 +189,7 @@ class AgentSessionsTest {
         log.start();
         Far agent = new Far();
 
-        assertThat(agent.status.get(60, TimeUnit.SECONDS)).isEqualTo(200);
+        assertThat(agent.status.get(Await.seconds(), TimeUnit.SECONDS)).isEqualTo(200);
         assertThat(agent.next()).contains("\"type\":\"REGISTERED\"", "agent_id");
         assertThat(isConnected()).isTrue();
         assertThat(agent.send(1, "{\"type\":\"PONG\"},{\"type\":\"OF_A_LATER_RELEASE\",\"more\":{}}"))
@@ -196,7 +197,7 @@ class AgentSessionsTest {
                 .isEqualTo(202);
         assertThat(agent.send(2, "{\"type\":\"PONG\"},{\"type\":\"UNREGISTER\"}"))
                 .isEqualTo(202);
-        assertThat(agent.end.get(60, TimeUnit.SECONDS)).isEmpty();
+        assertThat(agent.end.get(Await.seconds(), TimeUnit.SECONDS)).isEmpty();
         awaitConnected(false);
         assertThat(agent.send(3, "{\"type\":\"PONG\"}")).isEqualTo(404);
     }
@@ -223,7 +224,7 @@ class AgentSessionsTest {
                 "{\"type\":\"MESSAGES\",\"sequence\":1,\"over\":true}");
 
         assertThat(answer.status()).isEqualTo(202);
-        assertThat(agent.end.get(60, TimeUnit.SECONDS)).isEmpty();
+        assertThat(agent.end.get(Await.seconds(), TimeUnit.SECONDS)).isEmpty();
         awaitConnected(false);
     }
 
@@ -236,7 +237,7 @@ class AgentSessionsTest {
 
         assertThat(agent.send(1, "{\"type\":\"PONG\"}")).isEqualTo(409);
 
-        assertThat(agent.end.get(60, TimeUnit.SECONDS)).isEmpty();
+        assertThat(agent.end.get(Await.seconds(), TimeUnit.SECONDS)).isEmpty();
         awaitConnected(false);
     }
 
@@ -273,7 +274,7 @@ class AgentSessionsTest {
     }
 
     private int status(HttpRequest request) {
-        return transport.send(request).orTimeout(60, TimeUnit.SECONDS).join().status();
+        return transport.send(request).orTimeout(Await.seconds(), TimeUnit.SECONDS).join().status();
     }
 
     @Test
@@ -292,7 +293,7 @@ class AgentSessionsTest {
         log.start();
         assertThat(transport
                         .send(HttpRequest.get("/health"))
-                        .orTimeout(60, TimeUnit.SECONDS)
+                        .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                         .join()
                         .status())
                 .isEqualTo(200);

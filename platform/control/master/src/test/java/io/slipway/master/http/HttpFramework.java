@@ -9,6 +9,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.RecordIoDecoder;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -61,17 +62,17 @@ final class HttpFramework implements HttpTransport.StreamListener, AutoCloseable
     }
 
     int status() {
-        return status.orTimeout(10, TimeUnit.SECONDS).join();
+        return status.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
     }
 
     String end() {
-        return end.orTimeout(10, TimeUnit.SECONDS).join();
+        return end.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
     }
 
     /** Returns the next event, which must have this type. Ignores heartbeats. */
     JsonNode expect(String type) {
         try {
-            JsonNode event = events.poll(10, TimeUnit.SECONDS);
+            JsonNode event = events.poll(Await.seconds(), TimeUnit.SECONDS);
             assertThat(event).as("an event of type %s within 10 s", type).isNotNull();
             if (event.path("type").asText().equals("HEARTBEAT")) {
                 return expect(type);
@@ -99,7 +100,7 @@ final class HttpFramework implements HttpTransport.StreamListener, AutoCloseable
     HttpResponse.Full send(String body, Headers headers) {
         return transport
                 .send(request(body, headers))
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
                 .join();
     }
 

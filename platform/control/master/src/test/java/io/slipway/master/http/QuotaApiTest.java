@@ -13,6 +13,7 @@ import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
+import io.slipway.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -189,6 +190,6 @@ class QuotaApiTest {
                         Headers.of("Content-Type", "application/json"),
                         body.getBytes(StandardCharsets.UTF_8)));
         bench.time.settle();
-        return answer.orTimeout(10, TimeUnit.SECONDS).join();
+        return answer.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
     }
 }

@@ -16,6 +16,7 @@ import io.slipway.master.testing.FakeFramework;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -267,7 +268,7 @@ class ReadingApiTest {
     private HttpResponse.Full send(HttpRequest request) {
         CompletableFuture<HttpResponse.Full> answer = new LoopbackTransport(bench.master.handler()).send(request);
         bench.time.settle();
-        return answer.orTimeout(10, TimeUnit.SECONDS).join();
+        return answer.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
     }
 
     private static JsonNode json(HttpResponse.Full answer) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class CorePluginTest {
 
         assertThat(definition
                         .handle((found, failure) -> String.valueOf(failure))
-                        .get(20, TimeUnit.SECONDS))
+                        .get(Await.seconds(), TimeUnit.SECONDS))
                 .contains("received nothing for 1000 ms");
     }
 }

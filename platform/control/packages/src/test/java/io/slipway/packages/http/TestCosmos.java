@@ -17,6 +17,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -112,7 +113,7 @@ final class TestCosmos implements AutoCloseable {
 
     HttpResponse.Full send(HttpRequest request) {
         try {
-            return new LoopbackTransport(packages.handler()).send(request).get(20, TimeUnit.SECONDS);
+            return new LoopbackTransport(packages.handler()).send(request).get(Await.seconds(), TimeUnit.SECONDS);
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

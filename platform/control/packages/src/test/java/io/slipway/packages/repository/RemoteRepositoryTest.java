@@ -10,6 +10,7 @@ import io.slipway.cosmosapi.Repository;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.runtime.time.Retry;
+import io.slipway.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -110,7 +111,7 @@ class RemoteRepositoryTest {
 
     private static void await(CountDownLatch latch) {
         try {
-            latch.await(30, TimeUnit.SECONDS);
+            latch.await(Await.seconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -196,7 +197,7 @@ class RemoteRepositoryTest {
                 Stream.generate(() -> reader.contents(repository())).limit(16).toList();
         release.countDown();
         for (CompletableFuture<RepositoryContent> one : asked) {
-            assertThat(one.get(20, TimeUnit.SECONDS).packages()).hasSize(1);
+            assertThat(one.get(Await.seconds(), TimeUnit.SECONDS).packages()).hasSize(1);
         }
         assertThat(accepts).hasSize(1);
     }
@@ -206,7 +207,7 @@ class RemoteRepositoryTest {
         reader.contents(repository()).join();
         time.advance(Duration.ofSeconds(61));
         hangs = true;
-        RepositoryContent known = reader.contents(repository()).get(20, TimeUnit.SECONDS);
+        RepositoryContent known = reader.contents(repository()).get(Await.seconds(), TimeUnit.SECONDS);
         assertThat(known.packages()).hasSize(1);
     }
 
@@ -216,7 +217,7 @@ class RemoteRepositoryTest {
         RepositoryCache cache = new RepositoryCache(
                 Runnable::run, impatient, new BundleStore(Path.of("none"), time), time, Duration.ofMinutes(1));
         hangs = true;
-        RepositoryContent contents = cache.contents(repository()).get(20, TimeUnit.SECONDS);
+        RepositoryContent contents = cache.contents(repository()).get(Await.seconds(), TimeUnit.SECONDS);
         assertThat(contents.failure()).isNotNull();
         assertThat(contents.failure().message()).contains("received nothing for 1000 ms");
     }
@@ -228,7 +229,7 @@ class RemoteRepositoryTest {
         time.advance(Duration.ofSeconds(61));
         status = 200;
         hangs = true;
-        RepositoryContent contents = reader.contents(repository()).get(20, TimeUnit.SECONDS);
+        RepositoryContent contents = reader.contents(repository()).get(Await.seconds(), TimeUnit.SECONDS);
         assertThat(contents.packages()).isEmpty();
         assertThat(contents.failure()).isNotNull();
         assertThat(contents.failure().message()).contains("status 503");
@@ -264,9 +265,9 @@ class RemoteRepositoryTest {
                 worker, remote, new BundleStore(Path.of("none"), time), time, Duration.ofMinutes(1));
         Repository empty = new Repository("near", temp.toUri().toString());
 
-        assertThat(folders.contents(empty).get(20, TimeUnit.SECONDS).failure()).isNotNull();
+        assertThat(folders.contents(empty).get(Await.seconds(), TimeUnit.SECONDS).failure()).isNotNull();
         busy[0] = false;
-        assertThat(folders.contents(empty).get(20, TimeUnit.SECONDS).failure()).isNull();
+        assertThat(folders.contents(empty).get(Await.seconds(), TimeUnit.SECONDS).failure()).isNull();
     }
 
     @Test

@@ -14,9 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class VipCopyTest {
     private static Supplier<HttpTransport> master(VipChanges changes) {
         return () -> new LoopbackTransport(new VipsApi(changes, Optional::empty, all -> all));

@@ -22,9 +22,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class ProxyPathTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

@@ -10,6 +10,7 @@ import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.testing.Await;
 import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.controller.AgentProgram;
 import io.slipway.universe.jenkins.pool.PendingAgent;
@@ -170,7 +171,7 @@ class AgentTasksTest {
 
     private static String printed(Process process) throws Exception {
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         return printed.replaceAll("/proc/\\d+/fd/3", "/dev/fd/3");
     }
 }

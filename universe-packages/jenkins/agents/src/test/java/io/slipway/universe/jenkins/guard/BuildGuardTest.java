@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.http.jetty.HttpServerConfig;
+import io.slipway.testing.Await;
 import io.slipway.universe.jenkins.http.GuardJar;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class BuildGuardTest {
                     .start();
             String printed = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-            assertThat(program.waitFor(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(program.waitFor(Await.seconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(program.exitValue()).as(printed).isZero();
         }
         assertThat(started).exists();

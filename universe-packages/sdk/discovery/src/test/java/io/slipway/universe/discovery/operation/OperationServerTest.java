@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import io.slipway.universe.discovery.health.HealthServer;
 import java.io.IOException;
@@ -181,7 +182,7 @@ class OperationServerTest {
         assertThat(step("s1").statusCode()).isEqualTo(202);
         record("s1", 1, "cleanup", false);
         step("s1");
-        assertThat(interrupted.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(interrupted.await(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(awaitEnd("s1").get("status").text("")).isEqualTo("STOPPED");
         record("late", 1, "cleanup", false);
         assertThat(step("late").body()).contains("not started");

@@ -2,15 +2,14 @@ package io.slipway.universe.discovery.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class NodeScriptTest {
     @TempDir
     Path folder;
@@ -54,7 +53,7 @@ class NodeScriptTest {
         Process node = start(2, command);
         awaitUp(node);
         node.destroy();
-        assertThat(node.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(node.waitFor(Await.seconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(node.exitValue()).isEqualTo(143);
         assertThat(Files.readString(folder.resolve("leaving"))).isEqualTo("8\n");
     }

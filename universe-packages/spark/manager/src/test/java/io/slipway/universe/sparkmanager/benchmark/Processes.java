@@ -1,5 +1,6 @@
 package io.slipway.universe.sparkmanager.benchmark;
 
+import io.slipway.testing.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ final class Processes implements AutoCloseable {
             Process process = started.pop();
             process.destroy();
             try {
-                if (!process.waitFor(60, TimeUnit.SECONDS)) {
+                if (!process.waitFor(Await.seconds(), TimeUnit.SECONDS)) {
                     process.destroyForcibly();
                 }
             } catch (InterruptedException e) {
