@@ -147,10 +147,7 @@ class InstallSiteTest {
         laptop.copy(desk.resolve("site"), "/srv/site");
         laptop.copy(Release.unpacked(), "/srv/slipway");
         for (String program : List.of("docker-compose", "minio")) {
-            laptop.copy(
-                    UserCache.installed(program + "/bin/" + program)
-                            .toRealPath(),
-                    "/usr/local/bin/" + program);
+            laptop.copy(UserCache.installed(program + "/bin/" + program).toRealPath(), "/usr/local/bin/" + program);
         }
         laptop.root(
                 "mkdir -p /srv/s3/backups && systemd-run -E HOME=/root -E MINIO_UPDATE=off -E MINIO_BROWSER=off -E MINIO_ROOT_USER=tester"

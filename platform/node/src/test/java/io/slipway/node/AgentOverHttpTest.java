@@ -189,7 +189,11 @@ class AgentOverHttpTest {
         session.close();
 
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // a ping would come after 15 s
-        while (master.view().get(Await.seconds(), TimeUnit.SECONDS).agents().get(0).connected()) {
+        while (master.view()
+                .get(Await.seconds(), TimeUnit.SECONDS)
+                .agents()
+                .get(0)
+                .connected()) {
             assertThat(System.nanoTime()).as("disconnected").isLessThan(end);
             LockSupport.parkNanos(1_000_000);
         }

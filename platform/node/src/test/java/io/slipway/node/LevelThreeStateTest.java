@@ -84,8 +84,8 @@ class LevelThreeStateTest {
         EarlierHome.unpack("state-9.zip", home);
         hasEverything();
 
-        for (String component : "scheduler jobs auth secrets teams policies admission folders network volume-backups"
-                .split(" ")) {
+        for (String component :
+                "scheduler jobs auth secrets teams policies admission folders network volume-backups".split(" ")) {
             assertThat(state.compared()).contains(component + " snapshot", component + " record");
         }
         assertThat(state.compared()).contains("epoch snapshot");
@@ -119,7 +119,8 @@ class LevelThreeStateTest {
             Await.until("the policies to be read", today.policies()::isCurrent);
             TeamsView teams = today.teams().current().join();
             assertThat(teams.teams().size()).isEqualTo(2);
-            assertThat(teams.removals().get("gone-snapshot")).isBefore(teams.removals().get("gone-records"));
+            assertThat(teams.removals().get("gone-snapshot"))
+                    .isBefore(teams.removals().get("gone-records"));
             for (String team : List.of("snapshot", "records")) {
                 hasTeam(today, teams.teams().get(team));
                 hasWorkloads(today.scheduler().api().snapshot(), "/" + team + "/");

@@ -43,7 +43,8 @@ final class RewrittenState {
             @Override
             public void start() {
                 log.start();
-                replays.forEach(replay -> replay.orTimeout(Await.seconds(), TimeUnit.SECONDS).join());
+                replays.forEach(replay ->
+                        replay.orTimeout(Await.seconds(), TimeUnit.SECONDS).join());
             }
 
             @Override

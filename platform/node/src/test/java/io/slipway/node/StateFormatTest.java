@@ -86,7 +86,10 @@ class StateFormatTest {
                     .hasSize(1);
             assertThat(app(apps, "/shop/web").labels()).containsEntry("TEAM", "shop");
             assertThat(apps.lastFailure(PathId.absolute("/broken"))).isPresent();
-            assertThat(today.master().view().get(Await.seconds(), TimeUnit.SECONDS).awaited())
+            assertThat(today.master()
+                            .view()
+                            .get(Await.seconds(), TimeUnit.SECONDS)
+                            .awaited())
                     .containsOnlyKeys(AGENT);
             assertThat(today.master().reactivate(AGENT).get(Await.seconds(), TimeUnit.SECONDS))
                     .isTrue();

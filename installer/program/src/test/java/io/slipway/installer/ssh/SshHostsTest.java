@@ -98,15 +98,7 @@ class SshHostsTest {
 
     private SshHosts hosts(String key, boolean acceptNew, boolean askSudo, Optional<String> knownHosts) {
         SshSettings settings = new SshSettings(
-                "anyone",
-                sshd.port(),
-                Optional.of(key),
-                Optional.empty(),
-                knownHosts,
-                TIMEOUT,
-                TIMEOUT,
-                4,
-                false);
+                "anyone", sshd.port(), Optional.of(key), Optional.empty(), knownHosts, TIMEOUT, TIMEOUT, 4, false);
         return new SshHosts(
                 settings,
                 new SshHosts.Options(

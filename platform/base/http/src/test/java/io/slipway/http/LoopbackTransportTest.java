@@ -140,6 +140,9 @@ class LoopbackTransportTest {
     }
 
     private static HttpResponse.Full send(LoopbackTransport transport, HttpRequest request) {
-        return transport.send(request).orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
+        return transport
+                .send(request)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
+                .join();
     }
 }

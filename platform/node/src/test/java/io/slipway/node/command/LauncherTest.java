@@ -187,7 +187,8 @@ class LauncherTest {
     private void checkout() throws IOException {
         launcher = script("source/slipway", Files.readString(launcher));
         Files.createFile(folder.resolve("source/pom.xml"));
-        Files.writeString(Files.createDirectory(folder.resolve("source/platform")).resolve("code"), "1");
+        Files.writeString(
+                Files.createDirectory(folder.resolve("source/platform")).resolve("code"), "1");
         script("source/distribution/build", "test='" + folder + "'\n" + """
         cd "${0%/*}/.."
         if [ "$1" = -Dslipway.first ]; then kind=first out=${2#*=}; else kind=whole out=distribution/target/slipway; fi

@@ -103,7 +103,9 @@ class TidyTest {
     @Test
     void testsHaveNoShortDeadlinesOfTheirOwn() {
         List<Source> tests = sources.stream().filter(Source::isTest).toList();
-        assertThat(matches(tests, Pattern.compile("@Timeout\\(\\d+\\)|\\.(get|await|poll)\\(\\d\\d?, (TimeUnit\\.)?SECONDS")))
+        assertThat(matches(
+                        tests,
+                        Pattern.compile("@Timeout\\(\\d+\\)|\\.(get|await|poll)\\(\\d\\d?, (TimeUnit\\.)?SECONDS")))
                 .isEmpty();
     }
 

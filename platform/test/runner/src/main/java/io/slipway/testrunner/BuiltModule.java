@@ -121,7 +121,8 @@ record BuiltModule(Path root, String name) {
         Set<String> guards = Stream.<AnnotatedElement>concat(
                         Stream.of(type), found.stream().map(TestMethods.Found::method))
                 .filter(element -> element.isAnnotationPresent(LongTest.class))
-                .flatMap(element -> Stream.of(element.getAnnotation(LongTest.class).guards()))
+                .flatMap(element ->
+                        Stream.of(element.getAnnotation(LongTest.class).guards()))
                 .collect(Collectors.toSet());
         if (system == null) {
             Part part = name.equals(SIMULATION) ? Part.SIMULATION : Part.UNIT;

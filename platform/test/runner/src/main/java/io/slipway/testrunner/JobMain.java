@@ -44,7 +44,8 @@ public final class JobMain {
         }
 
         String toLine() {
-            return className + ":" + method + ":" + tiers.stream().map(Tier::label).collect(Collectors.joining(":"));
+            return className + ":" + method + ":"
+                    + tiers.stream().map(Tier::label).collect(Collectors.joining(":"));
         }
 
         boolean includes(TestIdentifier test) {

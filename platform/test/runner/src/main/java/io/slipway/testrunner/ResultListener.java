@@ -46,7 +46,8 @@ final class ResultListener implements TestExecutionListener {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
                     results.accept(new Result(Outcome.PASSED, name(test), ""));
-                } else if (test.getParentId().isPresent() && plan.getChildren(test).isEmpty()) {
+                } else if (test.getParentId().isPresent()
+                        && plan.getChildren(test).isEmpty()) {
                     results.accept(Result.failed(name(test), "has made no test"));
                 }
             }

@@ -20,7 +20,12 @@ import java.util.function.Predicate;
  * @param tiers those that run in every class
  * @param longTests the classes whose long tests run, or the one method of such a class
  */
-record Selection(Set<String> parts, List<String> names, Predicate<TestClass> filter, Set<Tier> tiers, List<Job.Entry> longTests) {
+record Selection(
+        Set<String> parts,
+        List<String> names,
+        Predicate<TestClass> filter,
+        Set<Tier> tiers,
+        List<Job.Entry> longTests) {
     /**
      * Returns the jobs, the longest first.
      *
@@ -66,9 +71,10 @@ record Selection(Set<String> parts, List<String> names, Predicate<TestClass> fil
         return names.stream()
                 .filter(name -> isNamed(test, name))
                 .map(name -> name.contains("#") ? name.substring(name.indexOf('#') + 1) : "")
-                .map(method -> !method.isEmpty() || test.isOnlyLong() || turnOf(test).isPresent()
-                        ? Job.Entry.whole(test, method)
-                        : new Job.Entry(test, method, EnumSet.of(Tier.QUICK, Tier.CI)))
+                .map(method ->
+                        !method.isEmpty() || test.isOnlyLong() || turnOf(test).isPresent()
+                                ? Job.Entry.whole(test, method)
+                                : new Job.Entry(test, method, EnumSet.of(Tier.QUICK, Tier.CI)))
                 .toList();
     }
 

@@ -43,8 +43,9 @@ record Spending(List<Timing> timings, Duration elapsed, Duration processor) {
     String shareOf(Tier tier) {
         return switch (tier) {
             case QUICK ->
-                minutesOf(QUICK) + " The tests took %d of 600 CPU seconds (%d %%)."
-                        .formatted(processor.toSeconds(), percent(processor, QUICK_PROCESSOR));
+                minutesOf(QUICK)
+                        + " The tests took %d of 600 CPU seconds (%d %%)."
+                                .formatted(processor.toSeconds(), percent(processor, QUICK_PROCESSOR));
             case CI -> minutesOf(CI);
             case LONG -> minutesOf(LONG);
         };

@@ -48,8 +48,8 @@ record Times(Map<String, Integer> seconds) {
     /** Replaces the times that were measured again, and drops those of tests that are gone. */
     Times with(Collection<Timing> measured, Collection<TestClass> classes) {
         Map<String, Integer> all = new TreeMap<>(seconds);
-        measured.forEach(time -> all.put(
-                key(time.className(), time.tier()), (int) time.wall().toSeconds()));
+        measured.forEach(time ->
+                all.put(key(time.className(), time.tier()), (int) time.wall().toSeconds()));
         Set<String> kept = classes.stream()
                 .flatMap(test -> test.tiers().stream()
                         .map(tier -> key(test.name(), tier))

@@ -40,7 +40,8 @@ class JavaChecksTest {
             write("m/src/main/java/p/B.java", "package p; class B { int size(A a) { return a.name.length(); } }"),
             write("m/src/test/java/p/C.java", "package p; class C { void call(String text) { text.trim(); } }")
         };
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, build)).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, build))
+                .isZero();
 
         Commands.Outcome outcome = Commands.attempt(
                 List.of(Checkout.path(".ci/lint-java").toString(), root.toString()),

@@ -41,7 +41,8 @@ class JobProcessTest {
         Files.writeString(Files.createDirectories(root.resolve("m/target")).resolve("test.classpath"), "none.jar");
         Map<Tier, Integer> seconds = Map.of(Tier.QUICK, 1, Tier.CI, 1, Tier.LONG, 1);
         Job job = new Job(Stream.of(samples)
-                .map(sample -> new TestClass("m", sample.getName(), Part.UNIT, "m", seconds, List.of(), Set.of(), List.of(), Set.of()))
+                .map(sample -> new TestClass(
+                        "m", sample.getName(), Part.UNIT, "m", seconds, List.of(), Set.of(), List.of(), Set.of()))
                 .map(test -> new Job.Entry(test, method, tiers))
                 .toList());
         return new JobProcess(job, root, root).run(List.of());
@@ -61,7 +62,11 @@ class JobProcessTest {
     @Test
     @SlowTest
     void aTestThatDoesNotRunFailsAlsoBesideOnesThatPass() throws Exception {
-        assertThat(new Summary(report("", Set.of(Tier.QUICK), Mixed.class, NoCases.class, Result.class).results(), false).lines())
+        assertThat(new Summary(
+                                report("", Set.of(Tier.QUICK), Mixed.class, NoCases.class, Result.class)
+                                        .results(),
+                                false)
+                        .lines())
                 .containsSequence("FAILED JobProcessTest$NoCases#cases", "  has made no test")
                 .containsSequence("FAILED " + Result.class.getName(), "  no test matches")
                 .endsWith("1 passed, 2 failed, 0 skipped");

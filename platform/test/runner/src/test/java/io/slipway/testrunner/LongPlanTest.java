@@ -122,7 +122,15 @@ class LongPlanTest {
     @Test
     void theOrdinaryMethodsOfAClassDoNotRunTwice() {
         TestClass test = new TestClass(
-                "m", "p.Ui", Part.SYSTEM, "Ui", Map.of(Tier.CI, 90, Tier.LONG, 40), List.of("a", "b", "c"), Set.of(), List.of("a", "c"), Set.of());
+                "m",
+                "p.Ui",
+                Part.SYSTEM,
+                "Ui",
+                Map.of(Tier.CI, 90, Tier.LONG, 40),
+                List.of("a", "b", "c"),
+                Set.of(),
+                List.of("a", "c"),
+                Set.of());
 
         assertThat(LongJob.of(test)).map(LongJob::names).containsExactly("Ui#a,Ui#c");
     }

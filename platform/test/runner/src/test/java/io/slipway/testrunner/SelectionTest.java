@@ -23,15 +23,26 @@ class SelectionTest {
             List.of(unit("A", Map.of(Tier.QUICK, 1)), PARTLY_SLOW, JOURNEY, PARTLY_LONG, LONG, VERY_LONG);
 
     private static TestClass unit(String name, Map<Tier, Integer> seconds) {
-        return new TestClass("base/json", "p." + name, Part.UNIT, "base/json", seconds, List.of(), Set.of(), List.of(), Set.of());
+        return new TestClass(
+                "base/json", "p." + name, Part.UNIT, "base/json", seconds, List.of(), Set.of(), List.of(), Set.of());
     }
 
     private static TestClass system(String name, Map<Tier, Integer> seconds, Trait... traits) {
-        return new TestClass("system", "p." + name, Part.SYSTEM, name, seconds, List.of("a"), Set.of(traits), List.of(), Set.of());
+        return new TestClass(
+                "system", "p." + name, Part.SYSTEM, name, seconds, List.of("a"), Set.of(traits), List.of(), Set.of());
     }
 
     private static TestClass onlyLong(String name, int seconds, String... methods) {
-        return new TestClass("system", "p." + name, Part.SERVICES, name, Map.of(Tier.LONG, seconds), List.of(methods), Set.of(), List.of(), Set.of());
+        return new TestClass(
+                "system",
+                "p." + name,
+                Part.SERVICES,
+                name,
+                Map.of(Tier.LONG, seconds),
+                List.of(methods),
+                Set.of(),
+                List.of(),
+                Set.of());
     }
 
     private static List<Job.Entry> whole(List<TestClass> classes) {
@@ -142,7 +153,8 @@ class SelectionTest {
         List<TestClass> all = Stream.of(1500, 900, 300)
                 .map(seconds -> onlyLong("Of" + seconds, seconds))
                 .toList();
-        JobQueue queue = new JobQueue(new Selection(Set.of("services"), List.of(), test -> true, ORDINARY, whole(all)).jobs(all));
+        JobQueue queue = new JobQueue(
+                new Selection(Set.of("services"), List.of(), test -> true, ORDINARY, whole(all)).jobs(all));
         Job first = queue.take().orElseThrow();
 
         assertThat(queue.take()).map(Job::name).contains("Of300");

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TimesTest {
     private static TestClass test(String name, Part part) {
-        return new TestClass("m", name, part, "m", Map.of(Tier.CI, 1, Tier.LONG, 1), List.of(), Set.of(), List.of(), Set.of());
+        return new TestClass(
+                "m", name, part, "m", Map.of(Tier.CI, 1, Tier.LONG, 1), List.of(), Set.of(), List.of(), Set.of());
     }
 
     private static Timing took(String name, int seconds) {
@@ -43,6 +44,7 @@ class TimesTest {
         assertThat(spending.slowestClasses())
                 .containsExactly("Slowest classes:", "    90 s    45 CPU s  ci    B", "     4 s     2 CPU s  ci    A");
         assertThat(spending.shareOf(Tier.QUICK))
-                .isEqualTo("Budget: the run took 10:05 of 8 minutes (126 %). The tests took 300 of 600 CPU seconds (50 %).");
+                .isEqualTo(
+                        "Budget: the run took 10:05 of 8 minutes (126 %). The tests took 300 of 600 CPU seconds (50 %).");
     }
 }

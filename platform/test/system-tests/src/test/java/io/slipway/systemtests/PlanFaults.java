@@ -44,7 +44,8 @@ record PlanFaults(MasterFleet fleet, String service) {
         List<String> ids = new ArrayList<>();
         List<String> names = new ArrayList<>();
         int count = steps(plan).size();
-        String chosen = System.getProperty("slipway.plan.step", String.valueOf(ThreadLocalRandom.current().nextInt(count)));
+        String chosen = System.getProperty(
+                "slipway.plan.step", String.valueOf(ThreadLocalRandom.current().nextInt(count)));
         System.out.println(plan + ": repeat with -Dslipway.plan.step=" + chosen);
         for (int index = 0; index < count; index++) {
             JsonNode step = Slipway.await("the step after " + names, LIMIT, () -> begun(plan, ids));
@@ -67,10 +68,13 @@ record PlanFaults(MasterFleet fleet, String service) {
     }
 
     private void awaitEnd(String plan, JsonNode step) {
-        Slipway.await("the end of " + step.path("name"), LIMIT, () -> steps(plan).stream()
-                .filter(now -> now.path("id").equals(step.path("id")) && now.has("finishedAt"))
-                .findFirst()
-                .orElse(null));
+        Slipway.await(
+                "the end of " + step.path("name"),
+                LIMIT,
+                () -> steps(plan).stream()
+                        .filter(now -> now.path("id").equals(step.path("id")) && now.has("finishedAt"))
+                        .findFirst()
+                        .orElse(null));
     }
 
     private String awaitComplete(String plan) {

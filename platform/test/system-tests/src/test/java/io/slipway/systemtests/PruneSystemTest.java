@@ -64,7 +64,8 @@ class PruneSystemTest {
                     "the deletion of the data",
                     () -> shell.run("find ../home/agents -name starts 2>/dev/null || :")
                             .isEmpty());
-            Await.until("no volume", () -> !shell.run("slipway volume list /shop").contains("/shop/rows"));
+            Await.until(
+                    "no volume", () -> !shell.run("slipway volume list /shop").contains("/shop/rows"));
 
             assertThat(apps(cluster)).containsExactlyInAnyOrder("/shop/web", "/shop/adopted", "/shop/by-hand");
             assertThat(webTask(cluster)).isEqualTo(web);

@@ -166,7 +166,10 @@ final class Slipway implements AutoCloseable {
             }
         });
         Await.until("the summary of up", () -> output().indexOf("Started in ", printed) >= 0);
-        agents = output().substring(printed).lines().filter(line -> line.startsWith("  agent  ")).count();
+        agents = output().substring(printed)
+                .lines()
+                .filter(line -> line.startsWith("  agent  "))
+                .count();
         if (!options.contains("--auth") || !login.isEmpty()) {
             awaitAgents();
         }
@@ -177,7 +180,12 @@ final class Slipway implements AutoCloseable {
         Await.until(agents + " agents to register", () -> {
             HttpResponse<String> answer = get("/mesos/slaves");
             return answer.statusCode() == 200
-                    && JSON.readTree(answer.body()).path("slaves").valueStream().filter(agent -> agent.path("active").asBoolean()).count() >= agents;
+                    && JSON.readTree(answer.body())
+                                    .path("slaves")
+                                    .valueStream()
+                                    .filter(agent -> agent.path("active").asBoolean())
+                                    .count()
+                            >= agents;
         });
     }
 
@@ -386,7 +394,8 @@ final class Slipway implements AutoCloseable {
     private boolean isDeploying(String app) {
         HttpResponse<String> answer = get("/v2/apps/" + app);
         try {
-            return answer.statusCode() != 200 || !JSON.readTree(answer.body()).at("/app/deployments").isEmpty();
+            return answer.statusCode() != 200
+                    || !JSON.readTree(answer.body()).at("/app/deployments").isEmpty();
         } catch (IOException e) {
             throw new AssertionError(answer.body(), e);
         }

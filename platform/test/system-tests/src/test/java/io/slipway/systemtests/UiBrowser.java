@@ -49,7 +49,8 @@ final class UiBrowser implements AutoCloseable {
                                 "--no-proxy-server",
                                 "--disable-gpu",
                                 "--host-resolver-rules=MAP " + PLAIN_HOST + " 127.0.0.1")));
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.limit(LIMIT).toMillis());
+        PlaywrightAssertions.setDefaultAssertionTimeout(
+                (double) Await.limit(LIMIT).toMillis());
         forget();
     }
 

@@ -26,7 +26,9 @@ class PackageStartTest {
 
             assertThat(kill).as("%s", source.folder()).isGreaterThanOrEqualTo(Duration.ofMinutes(30));
             if (source.name().equals("postgresql")) {
-                assertThat(check.grace()).as("it is never killed, so it is reported early").hasMinutes(1);
+                assertThat(check.grace())
+                        .as("it is never killed, so it is reported early")
+                        .hasMinutes(1);
             } else {
                 assertThat(kill).as("a task of %s that hangs", source.folder()).isLessThan(Duration.ofMinutes(65));
             }

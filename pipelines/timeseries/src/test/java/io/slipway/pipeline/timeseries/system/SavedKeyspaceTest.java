@@ -51,7 +51,10 @@ class SavedKeyspaceTest {
                 JSON.readTree(SavedKeyspace.FOLDER.resolve("answers-0.3.0.json").toFile());
         assertThat(answers).hasSize(21);
         try (var pipeline = new Pipeline(
-                folder, "chunked", servers.kafka().address(), servers.cassandra().address())) {
+                folder,
+                "chunked",
+                servers.kafka().address(),
+                servers.cassandra().address())) {
             ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
             compare(query, answers);
 

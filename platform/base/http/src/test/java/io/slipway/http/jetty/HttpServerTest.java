@@ -114,7 +114,8 @@ class HttpServerTest {
                         "made".getBytes(UTF_8))),
                 Blocking.THREADS);
 
-        HttpResponse.Full whole = answer.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
+        HttpResponse.Full whole =
+                answer.orTimeout(Await.seconds(), TimeUnit.SECONDS).join();
         assertThat(whole.status()).isEqualTo(201);
         assertThat(whole.text()).isEqualTo("made");
         assertThat(whole.headers().first("location")).contains("/x");
@@ -274,7 +275,8 @@ class HttpServerTest {
         handle.close();
 
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (sink.get(Await.seconds(), TimeUnit.SECONDS).send(ServerSentEvents.heartbeat()) && System.nanoTime() < deadline) {
+        while (sink.get(Await.seconds(), TimeUnit.SECONDS).send(ServerSentEvents.heartbeat())
+                && System.nanoTime() < deadline) {
             Thread.onSpinWait();
         }
         closed.get(Await.seconds(), TimeUnit.SECONDS);

@@ -274,7 +274,11 @@ class AgentSessionsTest {
     }
 
     private int status(HttpRequest request) {
-        return transport.send(request).orTimeout(Await.seconds(), TimeUnit.SECONDS).join().status();
+        return transport
+                .send(request)
+                .orTimeout(Await.seconds(), TimeUnit.SECONDS)
+                .join()
+                .status();
     }
 
     @Test

@@ -265,9 +265,15 @@ class RemoteRepositoryTest {
                 worker, remote, new BundleStore(Path.of("none"), time), time, Duration.ofMinutes(1));
         Repository empty = new Repository("near", temp.toUri().toString());
 
-        assertThat(folders.contents(empty).get(Await.seconds(), TimeUnit.SECONDS).failure()).isNotNull();
+        assertThat(folders.contents(empty)
+                        .get(Await.seconds(), TimeUnit.SECONDS)
+                        .failure())
+                .isNotNull();
         busy[0] = false;
-        assertThat(folders.contents(empty).get(Await.seconds(), TimeUnit.SECONDS).failure()).isNull();
+        assertThat(folders.contents(empty)
+                        .get(Await.seconds(), TimeUnit.SECONDS)
+                        .failure())
+                .isNull();
     }
 
     @Test
