@@ -122,6 +122,7 @@ class CredentialsTest {
     }
 
     @Test
+    @SlowTest
     void replacesIncompleteCertificates() throws IOException {
         String first = certificate(MASTER);
         Files.delete(state.path().resolve("certificates/m-10-0-0-1/node.pem"));
@@ -164,6 +165,7 @@ class CredentialsTest {
     }
 
     @Test
+    @SlowTest
     void refusesTheCaOfAnotherCluster() {
         issued(MASTER);
         assertThatThrownBy(() -> Credentials.openOrCreate(state, "other", time))
@@ -172,6 +174,7 @@ class CredentialsTest {
     }
 
     @Test
+    @SlowTest
     void warnsBeforeTheCaExpires() {
         assertThat(Credentials.openOrCreate(state, "plant-1", time).warning()).isEmpty();
         time.advance(Duration.ofDays(14 * 365 + 1));

@@ -2,6 +2,7 @@ package io.slipway.marathonapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.SlowTest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,6 +126,7 @@ class DependenciesTest {
     }
 
     @Test
+    @SlowTest
     void followsChainsOfThousandsOfApps() {
         Map<PathId, AppDefinition> apps = new HashMap<>();
         for (int i = 0; i < LONG_CHAIN; i++) {

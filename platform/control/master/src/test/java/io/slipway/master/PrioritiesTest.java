@@ -21,6 +21,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -287,6 +288,7 @@ class PrioritiesTest {
     }
 
     @Test
+    @SlowTest
     void aBurstOnManyAgentsTakesExactlyTheLowestTasks() {
         high.call(new Call.Suppress(Set.of()));
         fill(0);

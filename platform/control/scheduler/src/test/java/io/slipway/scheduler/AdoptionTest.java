@@ -14,6 +14,7 @@ import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -159,6 +160,7 @@ class AdoptionTest {
     }
 
     @Test
+    @SlowTest
     void orphansKeepTheirVolumesWhenTheyEndOrGetADefinitionWithout() {
         String first = orphans(DB).iterator().next();
 

@@ -94,6 +94,7 @@ class CatalogueTest {
     }
 
     @Test
+    @SlowTest
     void theExamplesOfTheManualAndWhatTheMastersMakeOfThemAreValid() throws IOException {
         for (Json example : Samples.documented()) {
             Kind kind = Kind.of(example);

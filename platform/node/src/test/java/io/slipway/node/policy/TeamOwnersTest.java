@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.json.Json;
 import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the owner ann of shop can and cannot do, and what a removed team leaves, on a complete master. */
+@SlowTest
 class TeamOwnersTest {
     private static final String APP = "{'cmd':'true','instances':0}";
     private static final String RECEIVERS = "/slipway/v1/alerts/receivers/";

@@ -7,6 +7,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.scheduler.deployment.ReplaceRules;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class DataPackagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kafka", "cassandra"})
+    @SlowTest
     void killGracePeriodIsLongEnoughToDecommissionANode(String name) throws IOException {
         AppDefinition app = app(name, null);
         assertThat(app.env()).containsKey("SLIPWAY_LEAVES");

@@ -7,6 +7,7 @@ import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class MonitoringPackageTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15})
     @Needs(Need.PROMETHEUS)
+    @SlowTest
     void configurationIsValidAndLeavesNoSecretInTheSandbox(int chosen, @TempDir Path sandbox) throws IOException {
         Path program =
                 Files.writeString(sandbox.resolve("check"), "#!/bin/sh\nexec promtool check config \"${1#*=}\"\n");

@@ -13,6 +13,7 @@ import io.slipway.artifacts.web.DownloadLimits;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** These packages need no network. Add a library that is missing here to lib-programs in distribution/pom.xml. */
+@SlowTest
 class OfflinePackagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"E/edge", "P/postgresql", "R/registry"})

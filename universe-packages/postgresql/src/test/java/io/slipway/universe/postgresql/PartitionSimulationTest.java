@@ -2,6 +2,8 @@ package io.slipway.universe.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,14 +28,16 @@ class PartitionSimulationTest {
     private static final int SEEDS = 150;
 
     @Test
+    @SlowTest
     void twoNodesAreNeverWritable() {
         int promotions = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            World world = new World(seed, true);
+        long[] seeds = RandomSeeds.fixed(0, SEEDS / 2, SEEDS).toArray();
+        for (long seed : seeds) {
+            World world = new World((int) seed, true);
             assertThat(world.isSafe()).as("seed %d", seed).isTrue();
             promotions += world.timelines;
         }
-        assertThat(promotions).as("the faults leave time for failovers").isGreaterThan(3 * SEEDS);
+        assertThat(promotions).as("the faults leave time for failovers").isGreaterThan(3 * seeds.length);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -176,6 +177,7 @@ class ChunkStorageTest {
     }
 
     @Test
+    @SlowTest
     void compactsACenturyOfMonthlyPoints() {
         store.write(IntStream.range(-600, 600)
                 .mapToObj(month -> point(month * 2_629_800_000L, month).get(0))
@@ -228,6 +230,7 @@ class ChunkStorageTest {
     }
 
     @Test
+    @SlowTest
     void splitsManySeriesAndLongDetailsIntoBlocksThatCassandraTakes() {
         var random = new Random(1);
         var noise = new byte[4000];

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.http.HttpResponse;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SlowTest;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +40,7 @@ class ConnectedPackagesTest {
         "data/ts, shop/cassandra, /cassandra",
         "ts, bank/cassandra, /cassandra"
     })
+    @SlowTest
     void aNewInstallationUsesTheNearestOfItsTeam(String id, String installed, String expected) {
         Stream.of(installed.split(" ")).forEach(one -> install("cassandra", one, ""));
         install("timeseries", id, "");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.simulation.jenkins.FakeJenkins;
 import io.slipway.simulation.jenkins.FakeJenkins.Kind;
+import io.slipway.testing.SlowTest;
 import io.slipway.universe.jenkins.pool.PoolStatus;
 import io.slipway.universe.jenkins.pool.SavedState;
 import java.util.List;
@@ -47,6 +48,7 @@ class RunningBuildsTest extends SimulatedPool {
 
     @ParameterizedTest
     @CsvSource({"once, 0, false", "once, 200, false", "once, 200, true", "linux, 0, false", "linux, 200, true"})
+    @SlowTest
     void pipelineResumesOnItsAgentAfterTheControllerRestarts(String label, int loading, boolean poolRestarts) {
         String node = running(label, Kind.PIPELINE);
         jenkins.restart(ofSeconds(40), ofSeconds(loading));
@@ -119,6 +121,7 @@ class RunningBuildsTest extends SimulatedPool {
                 "\"labels\":[\"jdk17\"],\"env\":{\"A\":\"b\"}; linux; true",
                 "\"labels\":[\"jdk17\"],\"weight\":7; linux; false"
             })
+    @SlowTest
     void agentsOfAnEarlierTemplateFinishTheirBuildsAndTakeNoMore(String fields, String label, boolean replaced) {
         running("linux", Kind.FREESTYLE);
         jenkins.build("short", "linux", ofSeconds(1));
@@ -135,6 +138,7 @@ class RunningBuildsTest extends SimulatedPool {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
+    @SlowTest
     void onlyAnAgentThatBuildsImagesIsReplacedAfterAnHourAndItsBuild(boolean images) {
         restartPool(TEMPLATES.replace("\"labels\":[\"jdk17\"]", "\"labels\":[\"jdk17\"],\"build_images\":" + images));
         jenkins.build("long", "linux", ofMinutes(65));

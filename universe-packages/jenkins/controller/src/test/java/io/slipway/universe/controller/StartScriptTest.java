@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import groovy.lang.GroovyClassLoader;
 import groovy.lang.GroovyShell;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the start script for Jenkins with Jenkins's version of Groovy, on fakes of the classes that it uses. */
+@SlowTest
 class StartScriptTest {
     private static final String URL = "jenkins.model.JenkinsLocationConfiguration.get().url";
     private static final String PROPERTY = "slipway.credentials";

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.resources.Attributes;
 import io.slipway.simulation.SchedulerHost;
 import io.slipway.simulation.World;
+import io.slipway.testing.SlowTest;
 import io.slipway.universe.spark.application.Claim;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Spark's service between apps of a lower and a higher priority, with the real master and scheduler. */
+@SlowTest
 class SparkPrioritiesTest {
     private final World world = new World(1);
 
