@@ -12,6 +12,7 @@ import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.testing.Await;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * secret with two versions, a receiver of alerts, a silence, a role by single sign-on, apps with the fields of level 2,
  * a released and autoscaled pod, a release with a job, and a job with a backfill. Two more apps are open problems.
  */
+@SlowTest
 class LevelTwoStateTest {
     private static final Instant WRITTEN = Instant.parse("2026-12-31T11:44:12Z");
 

@@ -10,6 +10,7 @@ import io.slipway.replication.FormatLevel;
 import io.slipway.replication.StoredTypes;
 import io.slipway.runtime.format.Since;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is added to the records of the log declares a format level that no release has used yet. */
+@SlowTest
 class StoredFormatsTest {
     /** The highest level of the last release. The list is only replaced when this number rises. */
     private static final int RELEASED = 3;

@@ -6,6 +6,7 @@ import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that were written for the Java client of a release still link and compile, as japicmp judges it. */
 @Needs(Need.HISTORY)
+@SlowTest
 class ClientCompatibilityTest {
     private static final Path LIBRARIES = Checkout.path("distribution/target/slipway/lib");
 

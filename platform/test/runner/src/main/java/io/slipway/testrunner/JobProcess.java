@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Starts {@link JobMain} for a job and reads its results. A process that ends early or runs no test has failed. */
 final class JobProcess {
@@ -20,6 +21,9 @@ final class JobProcess {
 
     /** Most processes of tests end before the optimising compiler pays off. */
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+    /** The properties of {@code --long} and {@code --fresh}, with which it does pay off for the simulation. */
+    private static final Pattern MANY_SEEDS = Pattern.compile("^-Dslipway\\.(long|simulation\\.seconds)=");
 
     private static final Map<String, String> FOR_PROGRAMS = Map.of(
             "SLIPWAY_JAVA_OPTS",
@@ -102,7 +106,8 @@ final class JobProcess {
         command.addAll(List.of("-ea", "-Xmx1g", "-XX:+UseSerialGC"));
         // Verifying classes takes a quarter of a short process. The programs that system tests start still do it.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-        if (job.part() != Part.SIMULATION) {
+        boolean manySeeds = properties.stream().anyMatch(MANY_SEEDS.asPredicate());
+        if (job.part() != Part.SIMULATION || !manySeeds) {
             command.add(QUICK_COMPILER);
         }
         if (job.runsPrograms() || job.hasLongTests()) {

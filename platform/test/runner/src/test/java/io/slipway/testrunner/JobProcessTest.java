@@ -129,7 +129,7 @@ class JobProcessTest {
     void aFreshSeedThatFailsIsPrintedAndRunsAgain() throws Exception {
         Summary first = run(Seeded.class, "", false);
         String seed =
-                Files.readString(root.resolve("m/src/test/failed-seeds.txt")).strip();
+                Files.readString(root.resolve("m/src/test/failed-seeds.txt")).split(" ")[0];
 
         assertThat(first.lines())
                 .anyMatch(line -> line.contains("--seed " + seed))
