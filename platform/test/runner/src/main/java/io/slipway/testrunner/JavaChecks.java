@@ -16,8 +16,8 @@ import javax.tools.ToolProvider;
 
 /**
  * Compiles files of a built checkout once more, with all warnings, Error Prone and NullAway. It writes to
- * {@code target/checks}, so no earlier build can make it skip a file. {@code .ci/lint-java} starts it with Error Prone on
- * its class path, which is then loaded once and not for each module.
+ * {@code target/checks}, so no earlier build can make it skip a file. {@code .ci/lint-java} starts it with Error Prone
+ * on its class path, which is then loaded once and not for each module.
  */
 public final class JavaChecks {
     private static final List<String> OPTIONS = List.of(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 record Spending(List<Timing> timings, Duration elapsed, Duration processor) {
     private static final int LISTED = 10;
-    private static final Duration QUICK_PROCESSOR = Duration.ofSeconds(600);
+    private static final Duration QUICK_PROCESSOR = Duration.ofMinutes(10);
     private static final Duration QUICK = Duration.ofMinutes(8);
     private static final Duration CI = Duration.ofMinutes(50);
     private static final Duration LONG = Duration.ofMinutes(150);

@@ -14,8 +14,8 @@ public @interface LongTest {
     String TAG = "long";
 
     /**
-     * The modules for whose changes {@code --guards} runs it, by the name of a folder at any depth: {@code postgresql} stands for
-     * the program and for the package.
+     * The modules for whose changes {@code --guards} runs it, by the name of a folder at any depth:
+     * {@code postgresql} stands for the program and for the package.
      */
     String[] guards();
 }

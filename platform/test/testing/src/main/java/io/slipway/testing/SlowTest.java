@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a class or a method of unit tests or of the simulation that takes too long for a plain {@code ./slipway test}.
- * It runs in every run of CI, and with {@code --changed}.
+ * Marks a class or a method that takes too long for a plain {@code ./slipway test}. It runs in every run of CI,
+ * and with {@code --changed}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

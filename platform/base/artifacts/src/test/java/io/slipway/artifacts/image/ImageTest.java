@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.slipway.artifacts.Fetcher;
 import io.slipway.artifacts.cache.StoredFile;
 import io.slipway.artifacts.testing.Fetchers;
+import io.slipway.artifacts.testing.PlainFront;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
@@ -38,6 +39,7 @@ class ImageTest {
 
     private final Map<String, String> files = new ConcurrentHashMap<>();
     private HttpServer server;
+    private PlainFront front;
     private String registry;
     private final AtomicInteger tokens = new AtomicInteger();
     private final AtomicInteger overloads = new AtomicInteger();
@@ -45,7 +47,8 @@ class ImageTest {
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        registry = "127.0.0.1:" + server.getAddress().getPort();
+        front = new PlainFront(server.getAddress().getPort());
+        registry = "127.0.0.1:" + front.port();
         server.createContext("/", this::answer);
         server.start();
         String arm = add("{'config':{'digest':'%s'},'layers':[{'digest':'%s'}]}"
@@ -58,7 +61,8 @@ class ImageTest {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
+        front.close();
         server.stop(0);
     }
 
