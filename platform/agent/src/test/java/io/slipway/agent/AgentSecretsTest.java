@@ -22,6 +22,7 @@ import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -237,6 +238,7 @@ class AgentSecretsTest {
     }
 
     @Test
+    @SlowTest
     void aRestartedAgentWithoutAMasterRestartsAppsWithTheirSecretsAndReportsThatLater() throws Exception {
         master.secrets.put("db", "s3cret");
         String program =

@@ -35,6 +35,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.testing.Await;
+import io.slipway.testing.SlowTest;
 import io.slipway.topology.network.leader.ClusterNetwork;
 import io.slipway.topology.network.leader.Surroundings;
 import io.slipway.topology.network.plan.Cidr;
@@ -65,6 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
  * created before and after the snapshot. Each has an owner, a pool, the powers of level 3, an applied folder, a
  * preview, a named volume with backups, an app that has ended, and a share. Two more teams were removed.
  */
+@SlowTest
 class LevelThreeStateTest {
     private static final Instant WRITTEN = Instant.parse("2027-01-03T13:18:02Z");
     private static final String DOOR = "https://10.0.0.1:7070";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SlowTest
 class CredentialsTest {
     private static final Node MASTER = master("m1.example", "10.0.0.1");
 

@@ -3,6 +3,7 @@ package io.slipway.installer.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Ports;
+import io.slipway.testing.SlowTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The probe program for hosts, in its own process. */
+@SlowTest
 class ProbeTest {
     private static Process probe(String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(

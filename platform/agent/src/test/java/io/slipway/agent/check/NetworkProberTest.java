@@ -12,6 +12,7 @@ import io.slipway.mesosapi.HealthCheck;
 import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -122,6 +123,7 @@ class NetworkProberTest {
     }
 
     @Test
+    @SlowTest
     void acceptsAnyCertificate(@TempDir Path folder) throws Exception {
         Path store = folder.resolve("keys.p12");
         new ProcessBuilder(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
+import io.slipway.testing.SlowTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class YamlTest {
     }
 
     @Test
+    @SlowTest
     void limitsWhatAliasesExpandTo() {
         StringBuilder text = new StringBuilder("- &a0 " + "x".repeat(1000));
         for (int i = 0; i < 40; i++) {

@@ -29,6 +29,7 @@ import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An agent joins over TLS with the certificates that the commands in security.md create, and with variants of them. */
 @Needs(Need.OPENSSL)
+@SlowTest
 class OpensslCertificatesTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -8,6 +8,7 @@ import io.slipway.alerts.state.AlertsCore;
 import io.slipway.http.paths.Sight;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
+import io.slipway.testing.SlowTest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -113,6 +114,7 @@ class AlertsTest {
     }
 
     @Test
+    @SlowTest
     void stormLargerThanTheOutboxArrivesInFewRequests() {
         cluster.add("chat", ",'type':'slack'");
         cluster.add("hook", "");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.alerts.state.Alert;
 import io.slipway.runtime.health.Problem;
 import io.slipway.testing.RandomSeeds;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Problems come and go while leaders crash and receivers hang. */
+@SlowTest
 class FailoverTest {
     static LongStream seeds() {
         return RandomSeeds.of(RandomSeeds.fixed(0, 10, 20), 5);

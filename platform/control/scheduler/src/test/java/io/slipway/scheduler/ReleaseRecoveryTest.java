@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Releases end as they would have, whenever the scheduler dies. */
+@SlowTest
 class ReleaseRecoveryTest {
     private static final String BIG = "cpus:16;mem:16384;disk:10000;ports:[31000-31999]";
     private static final String CHECKED = "'cpus':0.1,'mem':32,'instances':2,'maxLaunchDelaySeconds':1,"

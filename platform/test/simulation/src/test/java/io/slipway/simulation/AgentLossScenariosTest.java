@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Agents that are partitioned, lost, restarted, replaced and marked as gone, with the real master. */
+@SlowTest
 class AgentLossScenariosTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(40);
     private static final String AGENT = "cpus:4;mem:1024";

@@ -22,6 +22,7 @@ class CombinedFeaturesTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SlowTest
     void theRulesHoldForAnyChoiceOfFeatures(long seed) {
         new CombinedRun(seed).run();
     }

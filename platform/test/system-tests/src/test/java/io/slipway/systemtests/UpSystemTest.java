@@ -7,6 +7,7 @@ import io.slipway.runtime.jdk.JavaBuild;
 import io.slipway.testing.JavaMirror;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -100,6 +101,7 @@ class UpSystemTest {
 
     @Test
     @Needs(Need.LINUX)
+    @SlowTest
     void replacesATaskThatEndedMeanwhileAndReportsItsExitCode() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(1));
@@ -129,6 +131,7 @@ class UpSystemTest {
 
     @Test
     @Needs(Need.LINUX)
+    @SlowTest
     void aGracefulStopKeepsTasksRunningByDefault() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(1));
@@ -153,6 +156,7 @@ class UpSystemTest {
 
     @Test
     @Needs(Need.LOOPBACK_ADDRESSES)
+    @SlowTest
     void severalAgentsShareTheMachineAndOneIsPublic() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "3")) {
             JsonNode agents = slipway.json("/mesos/slaves").path("slaves");
@@ -181,6 +185,7 @@ class UpSystemTest {
     }
 
     @Test
+    @SlowTest
     void refusesASecondUpOnAHomeInUse() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(1));
@@ -275,6 +280,7 @@ class UpSystemTest {
     }
 
     @Test
+    @SlowTest
     void explainsAMissingJavaAndGetsItFromABundle() throws IOException {
         try (Slipway slipway = Slipway.up(folder.resolve("home"), "--java-source", folder + "/nothing")) {
             String lacking = slipway.json("/mesos/slaves")

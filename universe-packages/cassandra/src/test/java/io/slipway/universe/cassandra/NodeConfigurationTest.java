@@ -3,6 +3,7 @@ package io.slipway.universe.cassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.testing.SlowTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -235,6 +236,7 @@ class NodeConfigurationTest {
     }
 
     @Test
+    @SlowTest
     void firstNodeCreatesTheClusterWhenNoOtherServes() throws IOException {
         app.set(app(task(0, false), task(1, false)));
         assertThat(prepare("CASSANDRA_NODES", "3")).isZero();

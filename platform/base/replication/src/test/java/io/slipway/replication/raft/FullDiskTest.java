@@ -8,6 +8,7 @@ import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a small file system with a log, in another process; skipped if the kernel does not let users mount one. */
 @Needs(Need.USER_NAMESPACES)
+@SlowTest
 class FullDiskTest {
     private static final String MOUNT = "mount -t tmpfs -o size=48m log \"$1\"";
 

@@ -17,6 +17,7 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -288,6 +289,7 @@ class CapacityApiTest {
     }
 
     @Test
+    @SlowTest
     void worksWithFiveHundredNodes() {
         IntStream.range(2, 500).forEach(i -> cluster.agent("node-" + i, 2, "rack:r" + i % 10));
         assertThat(cluster.deploy(app("/logs", "'everyNode':true,'cpus':0.5"))).isTrue();

@@ -13,6 +13,7 @@ import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.services.plan.Note;
 import io.slipway.services.plan.PlanChange;
 import io.slipway.services.plan.StepRun;
+import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,6 +127,7 @@ class PlanEngineTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @SlowTest
     void aNewLeaderContinuesAtEveryStepAndRepeatsNone(int seed) {
         String label = "{\"plans\":{\"restart\":{\"phases\":[{\"name\":\"nodes\",\"steps\":[{\"restart\":true}]},"
                 + "{\"name\":\"after\",\"steps\":[{\"run\":\"cleanup\",\"on\":\"each\"}]}]}}}";
@@ -283,6 +285,7 @@ class PlanEngineTest {
     /** Each request and each response is once the last thing that a leader does, and then the rollback comes. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @SlowTest
     void anUpdateSurvivesTheLeaderAtEveryStep(int seed) {
         for (int crashAt = 0, requests = 1; crashAt < requests; crashAt++) {
             time = new SimulatedTime();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulates the whole pool on one thread, from its HTTP requests to its state file, with controllers and a cluster that
  * fail and whose responses are late, repeated, invalid or lost.
  */
+@SlowTest
 class PoolSimulationTest extends SimulatedPool {
     static LongStream seeds() {
         return RandomSeeds.fixed(1, 6, 12);

@@ -15,6 +15,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SlowTest;
 import io.slipway.topology.network.Tasks;
 import io.slipway.topology.network.plan.Cidr;
 import io.slipway.topology.network.plan.NetworkPlan;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two agents configure real kernels, and real programs try them. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.CGROUPS})
+@SlowTest
 class AgentNetworkTest {
     private static final Party SHOP = new Party("shop", 70_000, true, true);
     /** Its id has the bit with which virtual IPs mark packets. */

@@ -31,6 +31,7 @@ import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
+import io.slipway.testing.SlowTest;
 import io.slipway.topology.network.Tasks;
 import io.slipway.topology.network.plan.Cidr;
 import io.slipway.topology.network.plan.NetworkPlan;
@@ -166,6 +167,7 @@ class NetworkApiTest implements Surroundings {
     }
 
     @Test
+    @SlowTest
     void aSlowAgentKeepsWhatItHasSetUpForTheNextAttempt() {
         slow = true;
         assertThat(change(409, "{'containers':true}")).contains("repeat the command");
