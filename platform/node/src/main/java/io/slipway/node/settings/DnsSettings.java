@@ -31,7 +31,7 @@ public final class DnsSettings {
         return on ? Optional.of(config) : Optional.empty();
     }
 
-    /** Those of {@code slipway up}. @param anyPort whether to leave the usual port to another cluster */
+    /** Those of {@code slipway up}. With {@code anyPort}, it leaves the usual port to another cluster. */
     public static DnsConfig ofUp(String host, boolean anyPort) {
         return new DnsConfig(
                 List.of(isEveryAddress(host) ? LOOPBACK : host),

@@ -33,7 +33,7 @@ final class Baseline {
     private static final List<String> OF_ROWS = List.of("points", "series_ends", "series", "buckets");
     private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS (\\w+)([^;]*);");
     private static final String HISTORY = "flyway_schema_history";
-    private static final int CHUNKS = StorageFormat.CHUNKS.ordinal();
+    private static final int CHUNKS = List.of(StorageFormat.values()).indexOf(StorageFormat.CHUNKS);
 
     /** As Flyway would write it. The row of rank 2 can be a first migration that an earlier release has not ended. */
     private static final List<String> RECORD = List.of(
