@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.testing.Checkout;
@@ -11,11 +12,13 @@ import io.slipway.testing.Commands;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +72,33 @@ class ReleaseTest {
     @Test
     void createsClassData(@TempDir Path folder) throws IOException {
         makesClassData(release.unpack(folder.resolve("elsewhere")), folder);
+    }
+
+    @Test
+    void itsInstallerHasTheLibrariesForS3(@TempDir Path folder) throws IOException {
+        List<String> signatures = new CopyOnWriteArrayList<>();
+        HttpServer bucket = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        bucket.createContext("/", exchange -> {
+            signatures.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(403, -1);
+            exchange.close();
+        });
+        bucket.start();
+        try {
+            String restore = "cd \"$1\"; echo tester:secret >s3; \"$2\" install restore --dry-run --from s3://backups/a"
+                    + " --s3-endpoint http://127.0.0.1:" + bucket.getAddress().getPort()
+                    + " --s3-credentials-file s3 --key-file \"$3\"";
+            String launcher = release.unpack(folder).resolve("bin/slipway").toString();
+            String key = Checkout.path("platform/node/src/test/resources/encrypted-3.key").toString();
+
+            Commands.Outcome refused =
+                    Commands.attempt(List.of("sh", "-ec", restore, "sh", folder.toString(), launcher, key), "", Map.of());
+
+            assertThat(signatures).as(refused.said()).anyMatch(header -> header.contains("Credential=tester/"));
+            assertThat(refused.err()).contains("403");
+        } finally {
+            bucket.stop(0);
+        }
     }
 
     private static void namesAllThatIsInIt(Release release, Path unpacked) throws IOException {

@@ -69,7 +69,16 @@ class PruneSystemTest {
 
             assertThat(apps(cluster)).containsExactlyInAnyOrder("/shop/web", "/shop/adopted", "/shop/by-hand");
             assertThat(webTask(cluster)).isEqualTo(web);
+            exportsWhatIsLeft(cluster, folder);
         }
+    }
+
+    /** Another installed cluster has its own account for the installer, and would refuse this one. */
+    private static void exportsWhatIsLeft(Slipway cluster, Path folder) {
+        cluster.put("/acs/api/v1/users/slipway-installer", "{'password':'a long password for a test'}");
+        assertThat(cluster.shell(folder).run("slipway export all >/dev/null; find all -type f -exec cat {} +"))
+                .contains("/shop/web", "/shop/by-hand", "bob")
+                .doesNotContain("/shop/db", "slipway-installer");
     }
 
     private static String webTask(Slipway cluster) {

@@ -6,8 +6,10 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskOptions;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Resources;
@@ -81,6 +83,18 @@ class TaskCheckTest {
         Task ended = present.reported(over, TaskState.TASK_KILLED);
         assertThat(TaskCheck.problem(task, AGENT, LEFT, false, () -> List.of(ended)))
                 .isNull();
+    }
+
+    @Test
+    void onlyATaskWithAnImageHasFilesOutsideItsSandbox() {
+        assertThat(check(withFile("conf/a.ini"))).isNull();
+        assertThat(check(withFile("/etc/a.ini"))).contains("needs an image");
+    }
+
+    private static TaskInfo withFile(String path) {
+        TaskInfo task = task("t", "sleep 1", "cpus:1");
+        TaskOptions options = TaskOptions.NONE.withFiles(List.of(new TaskFile(path, List.of(), 0644, null)));
+        return new TaskInfo("t", task.taskId(), AGENT, task.resources(), task.command(), List.of(), null, null, null, Map.of(), "*", null, null, options, null, task.data());
     }
 
     private static @Nullable String check(TaskInfo task) {
