@@ -89,10 +89,11 @@ class ReleaseTest {
                     + " --s3-endpoint http://127.0.0.1:" + bucket.getAddress().getPort()
                     + " --s3-credentials-file s3 --key-file \"$3\"";
             String launcher = release.unpack(folder).resolve("bin/slipway").toString();
-            String key = Checkout.path("platform/node/src/test/resources/encrypted-3.key").toString();
+            String key = Checkout.path("platform/node/src/test/resources/encrypted-3.key")
+                    .toString();
 
-            Commands.Outcome refused =
-                    Commands.attempt(List.of("sh", "-ec", restore, "sh", folder.toString(), launcher, key), "", Map.of());
+            Commands.Outcome refused = Commands.attempt(
+                    List.of("sh", "-ec", restore, "sh", folder.toString(), launcher, key), "", Map.of());
 
             assertThat(signatures).as(refused.said()).anyMatch(header -> header.contains("Credential=tester/"));
             assertThat(refused.err()).contains("403");

@@ -27,9 +27,12 @@ class UrlTransportTest {
         });
         server.start();
         try {
-            var transport = new UrlTransport(URI.create("http://127.0.0.1:" + server.getAddress().getPort()), Optional.empty());
+            var transport = new UrlTransport(
+                    URI.create("http://127.0.0.1:" + server.getAddress().getPort()), Optional.empty());
 
-            assertThat(Await.get(transport.send(HttpRequest.of(method, "/a", Headers.NONE, new byte[0]))).status()).isEqualTo(204);
+            assertThat(Await.get(transport.send(HttpRequest.of(method, "/a", Headers.NONE, new byte[0])))
+                            .status())
+                    .isEqualTo(204);
             assertThat(received).isCompletedWithValue(method);
         } finally {
             server.stop(0);

@@ -94,7 +94,23 @@ class TaskCheckTest {
     private static TaskInfo withFile(String path) {
         TaskInfo task = task("t", "sleep 1", "cpus:1");
         TaskOptions options = TaskOptions.NONE.withFiles(List.of(new TaskFile(path, List.of(), 0644, null)));
-        return new TaskInfo("t", task.taskId(), AGENT, task.resources(), task.command(), List.of(), null, null, null, Map.of(), "*", null, null, options, null, task.data());
+        return new TaskInfo(
+                "t",
+                task.taskId(),
+                AGENT,
+                task.resources(),
+                task.command(),
+                List.of(),
+                null,
+                null,
+                null,
+                Map.of(),
+                "*",
+                null,
+                null,
+                options,
+                null,
+                task.data());
     }
 
     private static @Nullable String check(TaskInfo task) {
