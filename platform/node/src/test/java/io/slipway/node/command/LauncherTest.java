@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,14 @@ class LauncherTest {
     void install() throws IOException {
         folder = folder.toRealPath();
         launcher = script("dist/bin/slipway", Files.readString(Checkout.path("slipway")));
+    }
+
+    /** A command of a checkout leaves a process behind that makes class data, and writes into the folder. */
+    @AfterEach
+    void awaitTheBackground() {
+        Await.until("the processes of " + folder + " to end", () -> ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .noneMatch(line -> line.contains(folder.toString())));
     }
 
     @Test
