@@ -350,8 +350,12 @@ class ProcessContainerizerTest {
         Container container = fixture.launch(spec);
         assertThat(Await.get(container.execute("echo $COLOUR; pwd; exit 4", Duration.ofSeconds(30))))
                 .isEqualTo(new CommandOutcome(4, "red\n" + spec.sandbox()));
-        CommandOutcome late = Await.get(container.execute("echo slow; sleep 1000", Duration.ofMillis(300)));
-        assertThat(late.code()).isNull();
+        // On a busy machine, the time can be up before the shell has started.
+        CommandOutcome late = Await.value("a command that prints in time", Duration.ZERO, () -> {
+            CommandOutcome outcome = Await.get(container.execute("echo slow; sleep 1000", Duration.ofMillis(300)));
+            assertThat(outcome.code()).isNull();
+            return outcome.output().contains("slow") ? outcome : null;
+        });
         assertThat(late.output()).isEqualTo("did not end within 300 ms; it printed: slow");
     }
 
