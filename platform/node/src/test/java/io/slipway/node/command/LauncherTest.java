@@ -59,9 +59,11 @@ class LauncherTest {
     /** A command of a checkout leaves a process behind that makes class data, and writes into the folder. */
     @AfterEach
     void awaitTheBackground() {
-        Await.until("the processes of " + folder + " to end", () -> ProcessHandle.allProcesses()
-                .flatMap(process -> process.info().commandLine().stream())
-                .noneMatch(line -> line.contains(folder.toString())));
+        Await.until(
+                "the processes of " + folder + " to end",
+                () -> ProcessHandle.allProcesses()
+                        .flatMap(process -> process.info().commandLine().stream())
+                        .noneMatch(line -> line.contains(folder.toString())));
     }
 
     @Test
