@@ -68,11 +68,7 @@ public final class NodeNetwork implements AutoCloseable {
         vips = closers.add("virtual IPs", NodeVips.start(config.vips(), Programs.SYSTEM, clock));
         closers.add("the copy of virtual IPs", VipCopy.start(masters, vips::offer));
         TrafficReporter.Source source = new TrafficReporter.Source(
-                ids.hex(8),
-                config.host(),
-                ProxyKind.VIP,
-                vips::isUsed,
-                tasks -> vips().traffic(tasks).join());
+                ids.hex(8), config.host(), ProxyKind.VIP, vips::isUsed, tasks -> vips().traffic(tasks));
         closers.add("reports on virtual IPs", TrafficReporter.start(source, masters));
         Names remote = orTasks(names(vips, Vip::address), names);
         groups = new GroupLookup(() -> vips().applied().orElse(VipTable.EMPTY), remote);

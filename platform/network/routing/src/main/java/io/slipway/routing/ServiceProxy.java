@@ -64,7 +64,12 @@ public final class ServiceProxy implements HttpHandler {
 
     /** This proxy, for a {@link TrafficReporter}. */
     public TrafficReporter.Source source(String id, String host) {
-        return new TrafficReporter.Source(id, host, ProxyKind.FRONT_DOOR, () -> !routes.isEmpty(), routes::traffic);
+        return new TrafficReporter.Source(
+                id,
+                host,
+                ProxyKind.FRONT_DOOR,
+                () -> !routes.isEmpty(),
+                tasks -> CompletableFuture.completedFuture(routes.traffic(tasks)));
     }
 
     /** The apps that have a service name. */

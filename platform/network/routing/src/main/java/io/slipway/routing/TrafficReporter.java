@@ -1,6 +1,7 @@
 package io.slipway.routing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.FeedFollower;
@@ -8,31 +9,40 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The side of a proxy in a master or an agent: a thread that always has a report under way. */
 public final class TrafficReporter implements FeedFollower.Copy {
+    /** Well below {@link Proxies#SILENCE}. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
     private final Source source;
     private Set<String> wanted = Set.of();
+    private @Nullable CompletableFuture<JsonNode> coming;
+    private JsonNode last = Json.array();
 
     /**
      * A proxy.
      *
      * @param id tells it from all others, and from its earlier processes
      * @param used whether it leads to any task; otherwise it does not report
-     * @param traffic what it knows of some tasks; may block
+     * @param traffic what it knows of some tasks
      */
     public record Source(
             String id,
             String host,
             ProxyKind kind,
             BooleanSupplier used,
-            Function<Set<String>, Map<String, TaskTraffic>> traffic) {}
+            Function<Set<String>, CompletableFuture<Map<String, TaskTraffic>>> traffic) {}
 
     private TrafficReporter(Source source) {
         this.source = source;
@@ -59,13 +69,32 @@ public final class TrafficReporter implements FeedFollower.Copy {
     }
 
     private JsonNode report() {
-        Map<String, TaskTraffic> known =
-                wanted.isEmpty() ? Map.of() : source.traffic().apply(wanted);
         return Json.object()
                 .put("id", source.id())
                 .put("host", source.host())
                 .put("kind", source.kind().name())
-                .set("tasks", Json.array(wanted, task -> json(task, known.getOrDefault(task, TaskTraffic.NONE))));
+                .set("tasks", tasks());
+    }
+
+    /** A busy proxy repeats its last report. A silent one would count as gone, and its tasks be stopped under it. */
+    private JsonNode tasks() {
+        CompletableFuture<JsonNode> asked = coming == null ? ask(wanted) : coming;
+        coming = null;
+        last = asked.copy()
+                .completeOnTimeout(last, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (!asked.isDone()) {
+            coming = asked;
+        }
+        return last;
+    }
+
+    private CompletableFuture<JsonNode> ask(Set<String> tasks) {
+        CompletableFuture<Map<String, TaskTraffic>> answer = tasks.isEmpty()
+                ? CompletableFuture.completedFuture(Map.of())
+                : source.traffic().apply(tasks);
+        return answer.thenApply(known ->
+                Json.array(tasks, task -> json(task, known.getOrDefault(task, TaskTraffic.NONE))));
     }
 
     private static JsonNode json(String task, TaskTraffic traffic) {

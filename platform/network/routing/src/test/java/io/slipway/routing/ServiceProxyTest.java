@@ -150,7 +150,12 @@ class ServiceProxyTest {
         assertThat(none.status()).isEqualTo(503);
         assertThat(none.text()).contains("no instance of the service 'web' is ready now");
         String id = app().id().toString();
-        assertThat(services.source("p", "h").traffic().apply(Set.of(id)).get(id).counts())
+        assertThat(services.source("p", "h")
+                        .traffic()
+                        .apply(Set.of(id))
+                        .join()
+                        .get(id)
+                        .counts())
                 .isEqualTo(new Counts(1, 1, 0));
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.routing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.endpoints.Counts;
@@ -11,9 +12,14 @@ import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.testing.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -35,7 +41,7 @@ class TrafficApiTest {
     void aProxyIsAskedAboutATaskUntilItHasDrained() {
         AtomicReference<TaskTraffic> traffic = new AtomicReference<>(new TaskTraffic(100, 2, Counts.NONE));
         TrafficReporter.Source source = new TrafficReporter.Source(
-                "p", "node-1", ProxyKind.VIP, () -> true, tasks -> Map.of("t", traffic.get()));
+                "p", "node-1", ProxyKind.VIP, () -> true, tasks -> completedFuture(Map.of("t", traffic.get())));
         FeedFollower reporter = TrafficReporter.start(source, () -> List.of(() -> new LoopbackTransport(api)));
         try (reporter) {
             await(() -> proxies.size() == 1);
@@ -47,6 +53,32 @@ class TrafficApiTest {
             traffic.set(TaskTraffic.NONE);
             await(() -> proxies.sending(drain).isEmpty());
             assertThat(proxies.open(drain)).isZero();
+        }
+    }
+
+    @Test
+    void aBusyProxyKeepsReportingWithoutAcknowledgingAStop() {
+        AtomicLong nanos = new AtomicLong();
+        Proxies known = new Proxies(nanos::get);
+        Watch drain = new Watch("t", Set.of(ProxyKind.VIP), 0, Watch.Purpose.DRAIN);
+        known.watch("stops", List.of(drain));
+        CompletableFuture<Map<String, TaskTraffic>> answer = new CompletableFuture<>();
+        AtomicInteger asked = new AtomicInteger();
+        TrafficReporter.Source source = new TrafficReporter.Source("p", "node-1", ProxyKind.VIP, () -> true, tasks -> {
+            asked.incrementAndGet();
+            return answer;
+        });
+        TrafficApi leader = new TrafficApi(known);
+        FeedFollower reporter = TrafficReporter.start(source, () -> List.of(() -> new LoopbackTransport(leader)));
+        try (reporter) {
+            await(() -> asked.get() == 1);
+            nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+
+            Await.until("a report of the busy proxy", () -> known.sending(drain).contains("virtual IPs on node-1"));
+
+            assertThat(asked).as("questions to the busy proxy").hasValue(1);
+            answer.complete(Map.of());
+            await(() -> known.sending(drain).isEmpty());
         }
     }
 

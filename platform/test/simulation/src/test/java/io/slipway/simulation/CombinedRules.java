@@ -175,8 +175,8 @@ final class CombinedRules {
         }
         Proxies proxies = leader.scheduler().proxies();
         Set<String> wanted = proxies.wanted(ProxyKind.FRONT_DOOR);
-        Map<String, TaskTraffic> traffic =
-                new HashMap<>(leader.door().source("door", "door").traffic().apply(wanted));
+        Map<String, TaskTraffic> traffic = new HashMap<>(
+                leader.door().source("door", "door").traffic().apply(wanted).join());
         wanted.forEach(task -> traffic.putIfAbsent(task, TaskTraffic.NONE));
         proxies.report("door", "door", ProxyKind.FRONT_DOOR, traffic);
     }
