@@ -135,6 +135,9 @@ record BuiltModule(Path root, String name) {
         if (system.defaultPorts()) {
             traits.add(Trait.DEFAULT_PORTS);
         }
+        if (system.failover()) {
+            traits.add(Trait.FAILOVER);
+        }
         return new TestClass(
                 name,
                 type.getName(),

@@ -13,6 +13,8 @@ record Job(List<Entry> entries) {
     enum Scarce {
         /** Those of agents. */
         DEFAULT_PORTS,
+        /** The processor time for several masters with a higher priority. */
+        MASTERS,
         /** A data service under load fills a small machine. Beside another one, its masters lose their leader. */
         PROCESSORS
     }
@@ -62,6 +64,9 @@ record Job(List<Entry> entries) {
         Set<Scarce> needs = EnumSet.noneOf(Scarce.class);
         if (entries.stream().anyMatch(entry -> entry.test().has(TestClass.Trait.DEFAULT_PORTS))) {
             needs.add(Scarce.DEFAULT_PORTS);
+        }
+        if (entries.stream().anyMatch(entry -> entry.test().has(TestClass.Trait.FAILOVER))) {
+            needs.add(Scarce.MASTERS);
         }
         if (part() == Part.SERVICES && hasLongTests() && seconds() >= HEAVY_SECONDS) {
             needs.add(Scarce.PROCESSORS);

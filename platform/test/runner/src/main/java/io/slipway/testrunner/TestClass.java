@@ -27,7 +27,8 @@ record TestClass(
         Set<String> guards) {
     enum Trait {
         JOURNEY,
-        DEFAULT_PORTS
+        DEFAULT_PORTS,
+        FAILOVER
     }
 
     TestClass {

@@ -129,6 +129,17 @@ class SelectionTest {
     }
 
     @Test
+    void onlyOneJobAtATimeTakesMastersAway() {
+        List<TestClass> all = List.of(
+                system("Masters", Map.of(Tier.CI, 90), Trait.FAILOVER),
+                system("Vip", Map.of(Tier.CI, 80), Trait.FAILOVER),
+                system("Jobs", Map.of(Tier.CI, 10)));
+        List<Job> jobs = new Selection(Set.of("system"), List.of(), test -> true, ORDINARY, List.of()).jobs(all);
+
+        assertThat(startedAtOnce(new JobQueue(jobs))).containsExactly("Masters", "Jobs");
+    }
+
+    @Test
     void onASmallMachineNothingRunsBesideADataServiceUnderLoad() {
         List<TestClass> all = List.of(onlyLong("Load", 900), onlyLong("Other", 300));
         List<Job> jobs = new Selection(Set.of("services"), List.of(), test -> true, ORDINARY, whole(all)).jobs(all);

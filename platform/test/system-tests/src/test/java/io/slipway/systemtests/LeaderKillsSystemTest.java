@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader of three masters is killed repeatedly while {@link ApiClients clients} write through all masters. */
-@SystemTest(part = Part.SERVICES)
+@SystemTest(part = Part.SERVICES, failover = true)
 class LeaderKillsSystemTest {
     private static final int KILLS = Integer.getInteger("slipway.kills", 4);
     private static final int CLIENTS = 6;

@@ -146,6 +146,11 @@ final class MasterFleet implements AutoCloseable {
                 .on(Optional.ofNullable(site.host(agentName(index))));
     }
 
+    /** For tests in which agents have to meet a limit of the masters. Their tasks get that priority too. */
+    void favourAgents() {
+        agents.forEach(RoleProcess::favour);
+    }
+
     /** Starts all and waits until a master leads and the agents have registered with it. */
     void start() {
         masters.forEach(RoleProcess::launch);

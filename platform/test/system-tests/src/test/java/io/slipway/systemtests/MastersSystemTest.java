@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-@SystemTest
+@SystemTest(failover = true)
 class MastersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration LONG = Duration.ofMinutes(5);

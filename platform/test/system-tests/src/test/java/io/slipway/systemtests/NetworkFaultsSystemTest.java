@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS})
-@SystemTest(part = Part.SERVICES)
+@SystemTest(part = Part.SERVICES, failover = true)
+@LongTest(guards = {"replication", "membership", "master"})
 class NetworkFaultsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -67,6 +69,7 @@ class NetworkFaultsSystemTest {
             host.run("mkdir", "-p", home.toString());
             host.run("mount", "-t", "tmpfs", "-o", "size=" + DISK + ",mode=700", "disk", home.toString());
         }
+        fleet.favourAgents();
         fleet.start();
         assertThat(fleet.frontDoor(0).send("POST", "/v2/apps", WEB).statusCode())
                 .isEqualTo(201);

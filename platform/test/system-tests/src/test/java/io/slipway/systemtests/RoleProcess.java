@@ -30,10 +30,12 @@ final class RoleProcess implements AutoCloseable {
     private final Map<String, String> environment = new LinkedHashMap<>();
     private Optional<Host> host = Optional.empty();
     private Path launcher = Slipway.LAUNCHER;
+    private boolean favoured;
     private Process process;
 
     RoleProcess(String role, Path folder, String name, Map<String, String> settings) {
         this.role = role;
+        this.favoured = role.equals("master");
         this.home = folder.resolve(name);
         this.file = folder.resolve(name + ".conf");
         this.out = folder.resolve(name + ".out");
@@ -68,11 +70,15 @@ final class RoleProcess implements AutoCloseable {
         return this;
     }
 
+    /** As root, it then does not wait behind other tests. Masters always have that, or they would lose elections. */
+    void favour() {
+        favoured = true;
+    }
+
     /** Starts the process (again). */
     RoleProcess launch() {
         List<String> command = new ArrayList<>(List.of(launcher.toString(), role, "--config", file.toString()));
-        if (role.equals("master") && Need.ROOT.isMet()) {
-            // Masters have machines of their own. Here they must not lose an election by waiting behind other tests.
+        if (favoured && Need.ROOT.isMet()) {
             command.addAll(0, List.of("nice", "-n", "-5"));
         }
         ProcessBuilder builder = new ProcessBuilder(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Finalizing then ends the way back, unless both releases have the same format level.
  */
 @Needs(Need.HISTORY)
-@SystemTest
+@SystemTest(failover = true)
 class UpgradeSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String FORMAT = "/system/v1/format";
@@ -65,7 +65,7 @@ class UpgradeSystemTest {
         try (MasterFleet started = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"))) {
             fleet = started;
             Stream.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"))
-                    .forEach(node -> node.from(previous).with("SLIPWAY_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+                    .forEach(node -> node.from(previous));
             fleet.start();
             put("/v2/apps/web?force=true", TASK);
             tasks = TaskProcesses.of(leader().awaitRunning("web", 1, SOON));

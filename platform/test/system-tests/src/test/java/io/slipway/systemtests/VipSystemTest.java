@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters with the proxy and two agents with nftables, each on a host of its own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DNS_CLIENTS})
-@SystemTest
+@SystemTest(failover = true)
 class VipSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String NAME = "web.marathon.l4lb.thisdcos.directory";
@@ -52,6 +53,7 @@ class VipSystemTest {
                 MasterFleet started = new MasterFleet(folder, hosts, 2, Map.of("vips", "proxy"))) {
             network = hosts;
             fleet = started;
+            fleet.favourAgents();
             fleet.start();
             int leader = fleet.awaitLeader();
             int follower = fleet.other(leader);
@@ -325,8 +327,11 @@ class VipSystemTest {
         assertThat(door.send("POST", "/v2/apps/web/restart", "").statusCode()).isEqualTo(200);
         awaitDeployments();
         known.addAll(backends());
-        all.forEach(client ->
-                assertThat(ask(client, "stop").split(",", -1)).isSubsetOf(known).hasSizeGreaterThan(4));
+        JsonNode late = door.json("/system/events?kind=task-drain-late");
+        all.forEach(client -> assertThat(ask(client, "stop").split(",", -1))
+                .as("answers of client %d; late stops: %s", all.indexOf(client), late)
+                .isSubsetOf(known)
+                .hasSizeGreaterThan(4));
     }
 
     private void withoutTasksClientsAreRefused(List<Process> all) {

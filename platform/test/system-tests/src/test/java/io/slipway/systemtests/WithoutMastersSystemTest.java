@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent and a user who were told of one master lose that one, and then all three. */
 @Needs(Need.HAPROXY)
-@SystemTest
+@SystemTest(failover = true)
 @LongTest(guards = {"agent", "edge", "membership"})
 class WithoutMastersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);

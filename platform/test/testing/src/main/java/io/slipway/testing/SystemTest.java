@@ -24,4 +24,10 @@ public @interface SystemTest {
 
     /** Whether its agents offer their default ports instead of {@link Ports}. Such classes run one at a time. */
     boolean defaultPorts() default false;
+
+    /**
+     * Whether it takes away masters of a cluster that has several. Such classes run one at a time: the masters of two
+     * of them leave too little processor time for agents to meet their limits.
+     */
+    boolean failover() default false;
 }
