@@ -2,6 +2,7 @@ package io.slipway.installerchecks;
 
 import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
+import io.slipway.testing.JavaOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,8 +140,8 @@ class TestHost {
 
     /** Its daemons do without the optimizing compiler, which takes most of the processor time of a short life. */
     void compileQuickly() {
-        root("mkdir -p /etc/systemd/system/service.d && printf '[Service]\\nEnvironment=%s\\n'"
-                + " SLIPWAY_JAVA_OPTS=-XX:TieredStopAtLevel=1 >/etc/systemd/system/service.d/quick-compiler.conf");
+        root("mkdir -p /etc/systemd/system/service.d && printf '[Service]\\nEnvironment=\"%s\"\\n'"
+                + " 'SLIPWAY_JAVA_OPTS=" + JavaOptions.text() + "' >/etc/systemd/system/service.d/quick-compiler.conf");
     }
 
     /** Reserves a part of a core for this host. */

@@ -25,16 +25,9 @@ final class JobProcess {
     /** The properties of {@code --long} and {@code --fresh}, with which it does pay off for the simulation. */
     private static final Pattern MANY_SEEDS = Pattern.compile("^-Dslipway\\.(long|simulation\\.seconds)=");
 
-    private static final Map<String, String> FOR_PROGRAMS = Map.of(
-            "SLIPWAY_JAVA_OPTS",
-            QUICK_COMPILER,
-            "SLIPWAY_TASK_JAVA_OPTS",
-            QUICK_COMPILER,
-            // Each test has an engine of its own, which ends with all its containers.
-            "TESTCONTAINERS_RYUK_DISABLED",
-            "true",
-            "TESTCONTAINERS_CHECKS_DISABLE",
-            "true");
+    /** Verifying classes takes up to a quarter of a short process. */
+    private static final List<String> NO_VERIFIER =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
     private final Job job;
     private final BuiltModule module;
@@ -66,7 +59,7 @@ final class JobProcess {
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile());
         if (job.runsPrograms()) {
-            builder.environment().putAll(FOR_PROGRAMS);
+            builder.environment().putAll(forPrograms());
         }
         Process process = builder.start();
         process.getOutputStream().close();
@@ -77,6 +70,21 @@ final class JobProcess {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly().waitFor();
         return results("its process was killed after " + limit.toMinutes() + " minutes");
+    }
+
+    /** Beside long tests, programs verify their classes as they do for users: that finds libraries that do not fit. */
+    private Map<String, String> forPrograms() {
+        String options = job.hasLongTests() ? QUICK_COMPILER : QUICK_COMPILER + " " + String.join(" ", NO_VERIFIER);
+        return Map.of(
+                "SLIPWAY_JAVA_OPTS",
+                options,
+                "SLIPWAY_TASK_JAVA_OPTS",
+                options,
+                // Each test has an engine of its own, which ends with all its containers.
+                "TESTCONTAINERS_RYUK_DISABLED",
+                "true",
+                "TESTCONTAINERS_CHECKS_DISABLE",
+                "true");
     }
 
     private Report results(String ifIncomplete) throws IOException {
@@ -104,8 +112,7 @@ final class JobProcess {
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-ea", "-Xmx1g", "-XX:+UseSerialGC"));
-        // Verifying classes takes a quarter of a short process. The programs that system tests start still do it.
-        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        command.addAll(NO_VERIFIER);
         boolean manySeeds = properties.stream().anyMatch(MANY_SEEDS.asPredicate());
         if (job.part() != Part.SIMULATION || !manySeeds) {
             command.add(QUICK_COMPILER);

@@ -69,9 +69,7 @@ final class ExampleCluster implements AutoCloseable {
     private RoleProcess process(String role, Map<String, String> own) {
         Map<String, String> settings = new HashMap<>(own);
         settings.putAll(Map.of("role", role, "join-token", MasterFleet.TOKEN, "dns", "false", "vips", "off"));
-        return new RoleProcess(role, folder, role, settings)
-                .from(release.resolve("bin/slipway"))
-                .with("SLIPWAY_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        return new RoleProcess(role, folder, role, settings).from(release.resolve("bin/slipway"));
     }
 
     /** Starts the cluster, and returns what each example did. */

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
+import io.slipway.testing.JavaOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,6 @@ final class ExampleShell implements AutoCloseable {
                 "UTC"));
         ProcessBuilder builder = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-Xmx256m",
                         "-Duser.home=" + home,
@@ -47,6 +47,7 @@ final class ExampleShell implements AutoCloseable {
                 .directory(home.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("cli.out").toFile());
+        builder.command().addAll(1, JavaOptions.words());
         builder.environment().clear(); // 'deploy' reads the variables of build servers
         builder.environment().putAll(environment);
         cli = builder.start();

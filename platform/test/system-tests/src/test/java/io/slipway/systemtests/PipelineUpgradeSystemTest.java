@@ -40,7 +40,7 @@ class PipelineUpgradeSystemTest {
         try (var started = new MasterFleet(
                 folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"), "cpus:8;mem:10240;disk:30000")) {
             fleet = started;
-            nodes().forEach(node -> node.from(previous).with("SLIPWAY_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+            nodes().forEach(node -> node.from(previous));
             fleet.start();
             fleet.run("package", "install", "kafka");
             fleet.run("package", "install", "cassandra", "--wait", "--set", "cassandra.ring-delay-ms=3000");

@@ -9,6 +9,7 @@ import io.slipway.artifacts.FetchListener;
 import io.slipway.artifacts.FetchRequest;
 import io.slipway.artifacts.Fetcher;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.testing.JavaOptions;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -137,8 +138,7 @@ final class PackagedNode implements AutoCloseable {
         ProcessBuilder builder =
                 new ProcessBuilder("/bin/sh", "-c", app.path("cmd").asText());
         Map<String, String> environment = builder.environment();
-        // Tests end before the optimising compiler pays off.
-        environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+        environment.put("JAVA_TOOL_OPTIONS", JavaOptions.text());
         app.path("env")
                 .properties()
                 .forEach(each -> environment.put(

@@ -1,10 +1,10 @@
 package io.slipway.pipeline.timeseries.testing;
 
 import io.slipway.testing.Await;
+import io.slipway.testing.JavaOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,10 +39,7 @@ public final class ChildProcess implements AutoCloseable {
             command.add(SETSID.toString());
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Tests end before the optimising compiler pays off, and run without it. Benchmarks run with it.
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("-XX:TieredStopAtLevel"))
-                .forEach(command::add);
+        command.addAll(JavaOptions.words());
         command.addAll(arguments);
         return start(folder, log, environment, command);
     }
