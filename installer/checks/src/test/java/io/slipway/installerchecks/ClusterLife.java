@@ -68,14 +68,13 @@ final class ClusterLife {
     void afterFirstUpgrade() {
         assertThat(installer.state("backups")).isDirectoryContaining("glob:**.backup");
         changesNothingAndRenewsCertificates();
-        outlivesSettingsThatNoDaemonCanUse();
     }
 
     /**
      * The first invalid setting is found before any daemon is changed, the second when the first agent does not start.
      * Its two starts take longer than an agent may otherwise be silent.
      */
-    private void outlivesSettingsThatNoDaemonCanUse() {
+    void outlivesSettingsThatNoDaemonCanUse() {
         String second = site.host("a2").root("systemctl show -P MainPID slipway-agent");
         Commands.Outcome planned = withSettings("agent-settings: {host: 192.0.2.77}", "plan");
         assertThat(planned.exitCode()).as(planned.said()).isEqualTo(2);

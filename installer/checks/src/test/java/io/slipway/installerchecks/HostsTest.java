@@ -3,6 +3,7 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the test hosts: they are new, isolated from each other, and completely removed afterwards. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
+@LongTest(guards = {"testing", "installer"})
 class HostsTest {
     @Test
     void hostsAreNewAndLeaveNothingBehind() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -50,6 +51,9 @@ class InstallGuideTest {
     /** Chooses the moments at which the installer is killed. */
     private final long seed = Long.getLong(SEED, System.nanoTime());
 
+    /** With the steps that restart the daemons again: wrong settings, the rollback, and a second upgrade. */
+    private boolean whole;
+
     private HostSite site;
     private Path release;
     private Path folder;
@@ -91,10 +95,22 @@ class InstallGuideTest {
                 release.resolve("bin") + ":" + System.getenv("PATH"));
     }
 
-    /** One test for all blocks: none of them can be repeated without those before it. */
     @Test
     @Timeout(value = 35, unit = TimeUnit.MINUTES)
-    void everyCommandWorksAsItStands() throws IOException {
+    void installsUpgradesGrowsShrinksAndUninstalls() throws IOException {
+        follow();
+    }
+
+    @Test
+    @LongTest(guards = {"installer", "certificates", "admission"})
+    @Timeout(value = 45, unit = TimeUnit.MINUTES)
+    void everyCommandWorksAlsoAfterWrongSettingsAndAFailedRollback() throws IOException {
+        whole = true;
+        follow();
+    }
+
+    /** No block can run without those before it. */
+    private void follow() throws IOException {
         List<String> blocks = blocks(Files.readString(PAGE));
         assertThat(phases(String.join("", blocks)))
                 .as("phases on the page, in this order")
@@ -103,6 +119,7 @@ class InstallGuideTest {
                 .contains("status", "postflight");
         List<String> order = blocks.stream().map(InstallGuideTest::phase).toList();
         blocks.add(order.indexOf("login") + 1, blocks.remove(order.indexOf("upgrade")));
+        blocks.removeIf(block -> !whole && List.of("rollback", "finalize").contains(phase(block)));
         String repeat = "repeat with -D" + SEED + "=" + seed;
         System.out.println(repeat);
         try {
@@ -141,17 +158,14 @@ class InstallGuideTest {
             }
             case "remove-node" -> life.beforeRemoveNode();
             case "upgrade" -> life.beforeUpgrade(Files.copy(Release.toInstall().archive(), folder.resolve(ARCHIVE)));
-            case "rollback" -> {
-                takeOut("10.0.0.13");
-                life.beforeRollback();
-            }
+            case "rollback" -> life.beforeRollback();
             case "finalize" -> life.beforeFinalize(folder.resolve(ARCHIVE));
             case "uninstall" -> life.beforeUninstall();
             default -> {}
         }
     }
 
-    private void after(String phase) {
+    private void after(String phase) throws IOException {
         switch (phase) {
             case "login" -> life.afterLogin();
             case "upgrade" -> {
@@ -167,12 +181,18 @@ class InstallGuideTest {
                         .as("from the agent alone, which shows its certificate to the master")
                         .startsWith(site.host("m1").address() + " ");
                 life.afterFirstUpgrade();
+                if (whole) {
+                    life.outlivesSettingsThatNoDaemonCanUse();
+                }
             }
             case "postflight" ->
                 Commands.attempt(shell(life.repairOfTheAccount()), "", environment())
                         .orFail();
             case "add-node" -> life.afterAddNode();
-            case "remove-node" -> life.afterRemoveNode();
+            case "remove-node" -> {
+                life.afterRemoveNode();
+                takeOut("10.0.0.13");
+            }
             case "finalize" -> life.afterFinalize();
             case "rollback" -> life.afterRollback();
             case "uninstall" -> {

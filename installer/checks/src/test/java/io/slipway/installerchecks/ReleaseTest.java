@@ -9,6 +9,7 @@ import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -70,6 +71,7 @@ class ReleaseTest {
     }
 
     @Test
+    @LongTest(guards = "distribution")
     void createsClassData(@TempDir Path folder) throws IOException {
         makesClassData(release.unpack(folder.resolve("elsewhere")), folder);
     }

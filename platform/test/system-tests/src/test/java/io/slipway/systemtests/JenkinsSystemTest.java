@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.testing.DockerEngine;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -217,6 +218,7 @@ class JenkinsSystemTest {
     @Test
     @Order(4)
     @Needs({Need.NAMESPACES, Need.DOCKER})
+    @LongTest(guards = "jenkins-agents")
     void agentsRunInContainersThatEndWithTheirTask() throws IOException {
         jenkins.create("java", "linux", "echo java=$JAVA_HOME");
         jenkins.build("java");

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A framework and a terminal client that are made of mesos-go, the library of the dcos CLI. */
 @Needs(Need.MESOS_GO)
 @SystemTest(defaultPorts = true)
+@LongTest(guards = {"master", "mesos-api", "mesos-wire", "agent"})
 class MesosGoSystemTest {
     @TempDir
     Path folder;

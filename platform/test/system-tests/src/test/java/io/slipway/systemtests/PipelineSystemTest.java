@@ -161,23 +161,23 @@ class PipelineSystemTest {
 
     @Test
     @Order(5)
-    void aSecondReplayStoresNoDuplicatesAndTheBatchJobCountsEveryRow() throws IOException {
-        JsonNode result = succeeds("demo", "--batch", "--json", "--file", SAMPLE.toString())
-                .json();
+    void aSecondReplayStoresNoDuplicates() throws IOException {
+        JsonNode result =
+                succeeds("demo", "--json", "--file", SAMPLE.toString()).json();
 
         assertThat(result.path("rowsSent").asInt()).as("%s", result).isEqualTo(expected.size());
         assertThat(result.path("rowsStored").asInt()).isEqualTo(expected.size());
         assertThat(result.path("rowsDeadLettered").asInt()).isZero();
         assertThat(rowsOfQuery()).isEqualTo(expected);
-        assertThat(result.at("/batch/run/points").asInt()).isEqualTo(expected.size());
-        assertThat(batchCounts(result.path("batch"))).isEqualTo(CrimeRows.counts(SAMPLE));
     }
 
     @Test
     @Order(6)
-    @LongTest(guards = "batch")
-    void anotherRunOfTheBatchJobReplacesItsResult() {
+    @LongTest(guards = {"batch", "spark"})
+    void theBatchJobCountsEveryRowAndAnotherRunReplacesItsResult() {
         JsonNode before = succeeds("demo", "--batch", "--json").json().path("batch");
+        assertThat(before.at("/run/points").asInt()).isEqualTo(expected.size());
+        assertThat(batchCounts(before)).isEqualTo(CrimeRows.counts(SAMPLE));
 
         succeeds("job", "run", "demo-batch", "--wait");
 

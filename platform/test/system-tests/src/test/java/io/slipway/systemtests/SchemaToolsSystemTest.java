@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tools of users work with the OpenAPI description and the schemas of a release. */
 @SystemTest
 @Needs(Need.NODE)
+@LongTest(guards = {"http", "marathon-api", "distribution"})
 class SchemaToolsSystemTest {
     private static final Path SCHEMAS = Checkout.path("distribution/target/slipway/schemas");
 

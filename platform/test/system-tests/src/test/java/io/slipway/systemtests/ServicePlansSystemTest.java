@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -128,6 +129,7 @@ class ServicePlansSystemTest {
     }
 
     @Test
+    @LongTest(guards = {"kafka", "services"})
     void controllersOfKafkaJoinAndAreReplaced() throws Exception {
         run("package", "install", "kafka", "--wait", "--set", "node.heap=128", "--set", "node.mem=384");
         assertThat(voters()).isEqualTo("dynamic [0]");

@@ -182,6 +182,7 @@ class SparkSystemTest {
 
     /** PySpark and Spark talk through a gateway. The archive has a client of it in place of PySpark. */
     @Test
+    @LongTest(guards = "spark")
     void aPythonProgramUsesSpark() throws IOException {
         Path script = Files.writeString(folder.resolve("count.py"), """
             import gateway

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The City corrects crimes: the id stays the same, all other fields may change. */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+@LongTest(guards = "timeseries")
 class CorrectionsTest {
     private static final String HEADER = "ID,Date,Primary Type,District,Arrest";
     private static final String OTHER = "90000002,10/18/2015 11:50:00 PM,THEFT,003,false";
