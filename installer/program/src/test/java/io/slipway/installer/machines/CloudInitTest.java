@@ -37,7 +37,7 @@ class CloudInitTest {
             JoinOrder.Hosts.of(InventoryReader.read("""
                     masters: [127.0.0.1]
                     agent-port: 6061
-                    master-settings: {gone-after: 77d}
+                    master-settings: {gone-after: 77h}
                     agent-settings: {lend: false}
                     """).inventory().orElseThrow()),
             Optional.empty(),
@@ -58,7 +58,7 @@ class CloudInitTest {
 
     private JsonNode files(Path download) throws IOException {
         String text = new CloudInit(ORDER, release, download.toUri()).text();
-        assertThat(text).startsWith("#cloud-config\n").doesNotContain("77d");
+        assertThat(text).startsWith("#cloud-config\n").doesNotContain("77h");
         return new YAMLMapper().readTree(text).path("write_files");
     }
 
