@@ -50,7 +50,7 @@ public final class JenkinsAgents {
         Metrics metrics = new Metrics();
         PoolMetrics.register(metrics, pool, loop.clock());
         HttpServer.start(
-                HttpServerConfig.on("0.0.0.0", task.port(), Set.of(task.host())),
+                HttpServerConfig.on(task.listensOn(), task.port(), Set.of(task.host())),
                 task.guard(PoolApi.of(pool, metrics), PoolApi::isForAgents));
         pool.start();
         Program.onStop(environment, pool::shutDown, "some nodes may not have been deleted at their controller");

@@ -74,6 +74,11 @@ public record FrameworkTask(
         return "http://" + host + ":" + port;
     }
 
+    /** Where the API listens. A node at a loopback address, as on a laptop, offers it to no other machine. */
+    public String listensOn() {
+        return host.matches("127(\\.[0-9]+){3}|::1|localhost") ? host : "0.0.0.0";
+    }
+
     /** The role if none is set: in a group that of the top-level one, so that tasks count for the team's quota. */
     public String role(String outsideGroups) {
         List<String> path = PathId.absolute(app).segments();

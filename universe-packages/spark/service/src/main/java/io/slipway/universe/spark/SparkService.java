@@ -51,7 +51,7 @@ public final class SparkService {
         SparkMetrics.register(metrics, scheduler);
         HttpServer.start(
                 HttpServerConfig.on(
-                                "0.0.0.0",
+                                settings.task().listensOn(),
                                 settings.task().port(),
                                 Set.of(settings.task().host()))
                         .withRelayed(SparkApi::isRelayed),
