@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** Test classes of one module that run in one process, one after the other. */
 record Job(List<Entry> entries) {
-    private static final int HEAVY_SECONDS = 900;
+    private static final int HEAVY_SECONDS = 500;
 
     enum Scarce {
         /** Those of agents. */
