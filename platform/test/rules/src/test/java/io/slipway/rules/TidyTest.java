@@ -130,7 +130,8 @@ class TidyTest {
     /** Other ways to skip a test do not tell the user what to install. */
     @Test
     void testsDeclareWhatTheyNeed() {
-        assertThat(matches(sources, Pattern.compile("org\\.junit\\.jupiter\\.api\\.(Assumptions|Disabled|condition)")))
+        assertThat(matches(
+                        sources, Pattern.compile("org\\.junit\\.jupiter\\.api\\.(Assumptions|Disabled|condition|\\*)")))
                 .isEmpty();
     }
 

@@ -33,7 +33,7 @@ final class JobProcess {
     private final BuiltModule module;
     private final Path folder;
 
-    /** @param folder for the log and the results */
+    /** @param folder for the log */
     JobProcess(Job job, Path root, Path folder) {
         this.job = job;
         this.module = new BuiltModule(root, job.module());
@@ -43,18 +43,30 @@ final class JobProcess {
     record Report(List<Result> results, List<Timing> timings) {}
 
     Path log() {
-        return file(".log");
+        return folder.resolve(fileName() + ".log");
     }
 
     /** @param properties such as {@code -Dslipway.simulation.seed=1} */
     Report run(List<String> properties) throws IOException, InterruptedException {
-        Files.writeString(file(".results"), "");
-        Files.write(
-                file(".targets"),
-                job.entries().stream()
-                        .map(entry -> JobMain.Target.of(entry).toLine())
-                        .toList());
-        ProcessBuilder builder = new ProcessBuilder(command(properties))
+        // Another run in this checkout can have a job of the same name.
+        Path targets = Files.createTempFile(folder, fileName() + "-", ".targets");
+        Path results = Files.createTempFile(folder, fileName() + "-", ".results");
+        try {
+            Files.write(
+                    targets,
+                    job.entries().stream()
+                            .map(entry -> JobMain.Target.of(entry).toLine())
+                            .toList());
+            return read(results, execute(command(properties, targets, results)));
+        } finally {
+            Files.deleteIfExists(targets);
+            Files.deleteIfExists(results);
+        }
+    }
+
+    /** Returns what to report if the results turn out to be incomplete. */
+    private String execute(List<String> command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(module.folder().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile());
@@ -65,11 +77,11 @@ final class JobProcess {
         process.getOutputStream().close();
         Duration limit = MARGIN.plusSeconds(job.seconds());
         if (process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
-            return results("its process ended early, with exit code " + process.exitValue());
+            return "its process ended early, with exit code " + process.exitValue();
         }
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly().waitFor();
-        return results("its process was killed after " + limit.toMinutes() + " minutes");
+        return "its process was killed after " + limit.toMinutes() + " minutes";
     }
 
     /** Beside long tests, programs verify their classes as they do for users: that finds libraries that do not fit. */
@@ -87,8 +99,8 @@ final class JobProcess {
                 "true");
     }
 
-    private Report results(String ifIncomplete) throws IOException {
-        List<String> lines = new ArrayList<>(Files.readAllLines(file(".results")));
+    private Report read(Path results, String ifIncomplete) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(results));
         boolean complete = lines.remove(JobMain.COMPLETE);
         Report report = new Report(new ArrayList<>(), new ArrayList<>());
         for (String line : lines) {
@@ -104,7 +116,7 @@ final class JobProcess {
         return report;
     }
 
-    private List<String> command(List<String> properties) throws IOException {
+    private List<String> command(List<String> properties, Path targets, Path results) throws IOException {
         List<String> command = new ArrayList<>();
         if (job.part() == Part.SIMULATION) {
             // It has no deadline to miss, so it gets the time in which the other tests wait.
@@ -129,11 +141,11 @@ final class JobProcess {
         Set<String> classPath = new LinkedHashSet<>(module.classPath());
         classPath.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), JobMain.class.getName()));
-        command.addAll(List.of(file(".targets").toString(), file(".results").toString()));
+        command.addAll(List.of(targets.toString(), results.toString()));
         return command;
     }
 
-    private Path file(String suffix) {
-        return folder.resolve(job.name().replace('/', '-') + suffix);
+    private String fileName() {
+        return job.name().replace('/', '-');
     }
 }

@@ -17,6 +17,16 @@ record Summary(List<Result> results, boolean skipsFail) {
         results = List.copyOf(results);
     }
 
+    /** Adds a failure if tests were selected, but each was skipped or left out. */
+    Summary failingIfNoneRan() {
+        if (!with(Outcome.PASSED).isEmpty() || !with(Outcome.FAILED).isEmpty()) {
+            return this;
+        }
+        List<Result> all = new ArrayList<>(results);
+        all.add(Result.failed("the selection", "None of its tests has run, for the reasons above."));
+        return new Summary(all, skipsFail);
+    }
+
     boolean isGreen() {
         return with(Outcome.FAILED).isEmpty()
                 && (!skipsFail || with(Outcome.SKIPPED).isEmpty());

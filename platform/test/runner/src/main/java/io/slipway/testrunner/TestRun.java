@@ -145,6 +145,11 @@ public final class TestRun {
             results.add(Result.failed("--limit", "With CI=true, a test that did not run fails the run."));
         }
         Summary summary = new Summary(results, inCi);
+        if (jobs.isEmpty() && fill.size() == 0) {
+            System.out.println("No test has to run: these options select none.");
+        } else {
+            summary = summary.failingIfNoneRan();
+        }
         summary.lines().forEach(System.out::println);
         return summary.isGreen();
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +38,10 @@ class JobProcessTest {
     }
 
     private JobProcess.Report report(String method, Set<Tier> tiers, Class<?>... samples) throws Exception {
+        return process(method, tiers, samples).run(List.of());
+    }
+
+    private JobProcess process(String method, Set<Tier> tiers, Class<?>... samples) throws Exception {
         Files.createDirectories(root.resolve("m/src/test"));
         Files.writeString(Files.createDirectories(root.resolve("m/target")).resolve("test.classpath"), "none.jar");
         Map<Tier, Integer> seconds = Map.of(Tier.QUICK, 1, Tier.CI, 1, Tier.LONG, 1);
@@ -45,7 +50,34 @@ class JobProcessTest {
                         "m", sample.getName(), Part.UNIT, "m", seconds, List.of(), Set.of(), List.of(), Set.of()))
                 .map(test -> new Job.Entry(test, method, tiers))
                 .toList());
-        return new JobProcess(job, root, root).run(List.of());
+        return new JobProcess(job, root, root);
+    }
+
+    @Test
+    @SlowTest
+    void twoRunsInOneCheckoutKeepTheirOwnTestsAndResults() throws Exception {
+        JobProcess passing = process("", Set.of(Tier.QUICK), Mixed.class);
+        JobProcess failing = process("", Set.of(Tier.QUICK), Verbose.class);
+        FutureTask<JobProcess.Report> other = new FutureTask<>(() -> passing.run(List.of()));
+        new Thread(other).start();
+
+        assertThat(new Summary(failing.run(List.of()).results(), false).counts())
+                .isEqualTo("0 passed, 1 failed, 0 skipped");
+        assertThat(new Summary(other.get().results(), false).counts()).isEqualTo("1 passed, 0 failed, 0 skipped");
+    }
+
+    @Test
+    void aRunInWhichNoTestRanIsNotGreen() {
+        Result skipped = new Result(Result.Outcome.SKIPPED, "ATest#a", "needs a tool");
+        Result passed = new Result(Result.Outcome.PASSED, "BTest#b", "");
+
+        assertThat(new Summary(List.of(), false).failingIfNoneRan().isGreen()).isFalse();
+        assertThat(new Summary(List.of(skipped), false).failingIfNoneRan().lines())
+                .containsSubsequence("SKIPPED 1: needs a tool", "FAILED the selection");
+        assertThat(new Summary(List.of(skipped, passed), false)
+                        .failingIfNoneRan()
+                        .isGreen())
+                .isTrue();
     }
 
     @Test
