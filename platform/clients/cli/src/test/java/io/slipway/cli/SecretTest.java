@@ -92,7 +92,7 @@ class SecretTest {
     }
 
     @Test
-    void onlyAScriptWithoutYesDeletesWhatIsInUse() {
+    void onlyForceDeletesWhatIsInUse() {
         door.on(
                 "DELETE " + ONE,
                 request -> request.query().first("force").isPresent()
@@ -102,6 +102,8 @@ class SecretTest {
         assertThat(CommandRun.of(door, "secret", "delete", "shop/db", "--yes").exitCode())
                 .isOne();
         assertThat(CommandRun.of(door, "secret", "delete", "shop/db").exitCode())
+                .isOne();
+        assertThat(CommandRun.of(door, "secret", "delete", "shop/db", "--force").exitCode())
                 .isZero();
     }
 

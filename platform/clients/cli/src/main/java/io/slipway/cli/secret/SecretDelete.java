@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = {
             "Deletes a secret with all its versions.",
-            "While an app, pod or job needs the secret, it is refused at a terminal and with --yes.",
-            "Other scripts get a warning."
+            "It is refused while an app, pod or job needs the secret."
         },
         footer = {"%nExamples:", "  slipway secret delete shop/db-password"})
 final class SecretDelete extends ApiCommand {
@@ -41,13 +40,12 @@ final class SecretDelete extends ApiCommand {
     @Override
     protected void run() {
         List<Secret.User> users = SecretShow.users(client(), path).toList();
-        // 0.1.0 deleted it, and its scripts have neither option.
-        boolean anyway = force || consent.isUnattended(context());
+
         if (force || users.stream().noneMatch(Secret.User::required)) { // otherwise it is refused
             consent.requireToDelete(context(), "the secret " + path + " with all its versions");
         }
         try {
-            client().secrets().remove(path, anyway);
+            client().secrets().remove(path, force);
         } catch (ClientException e) {
             if (e.status() != 404) {
                 throw e;
