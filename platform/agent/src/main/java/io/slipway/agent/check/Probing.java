@@ -12,6 +12,11 @@ final class Probing {
     /** Added to the time-out: the prober may also have to resolve the host, and should report the cause itself. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(1);
 
+    /**
+     * A command that has started is ended by its container's own timer. One that has not says nothing about the task.
+     */
+    private static final Duration START_TIME = Duration.ofSeconds(30);
+
     private final Plan plan;
     private final Prober prober;
     private final EventLoop loop;
@@ -55,10 +60,14 @@ final class Probing {
         }
         long mine = ++attempt;
         CompletableFuture<Prober.Answer> answer = prober.probe(plan.probe(), plan.timeout());
-        timer = loop.schedule(plan.timeout().plus(EXTRA_TIME), () -> {
+        boolean command = plan.probe() instanceof HealthCheck.Command;
+        timer = loop.schedule(plan.timeout().plus(command ? START_TIME : EXTRA_TIME), () -> {
             take(
                     mine,
-                    Prober.Answer.failure("no answer within " + plan.timeout().toMillis() + " ms"));
+                    command
+                            ? new Prober.Answer(Prober.Answer.Kind.NONE, "the command could not be started")
+                            : Prober.Answer.failure(
+                                    "no answer within " + plan.timeout().toMillis() + " ms"));
             answer.cancel(false);
         });
         answer.thenAccept(got -> loop.execute(() -> take(mine, got)));

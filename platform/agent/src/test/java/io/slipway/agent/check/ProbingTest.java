@@ -14,6 +14,20 @@ import org.junit.jupiter.api.Test;
 
 class ProbingTest {
     @Test
+    void aCommandThatIsNeverStartedDoesNotCount() {
+        SimulatedTime time = new SimulatedTime();
+        List<Prober.Answer> answers = new ArrayList<>();
+        Probing.Plan plan =
+                new Probing.Plan(new HealthCheck.Command("true"), Duration.ofSeconds(1), Duration.ofSeconds(5));
+        new Probing(plan, (probe, timeout) -> new CompletableFuture<>(), time.newLoop("agent"), answers::add)
+                .start(Duration.ZERO);
+
+        time.advance(Duration.ofMinutes(5));
+
+        assertThat(answers).isNotEmpty().allMatch(answer -> answer.kind() == Prober.Answer.Kind.NONE);
+    }
+
+    @Test
     void aProbeThatAPauseHasTouchedDoesNotCount() throws IOException {
         SimulatedTime time = new SimulatedTime();
         Freezer freezer = new Freezer(Freezer.Mechanism.NONE);

@@ -81,6 +81,11 @@ final class FakeTasks {
         @Nullable
         Boolean healthy;
 
+        int failures = 1;
+
+        @Nullable
+        Instant firstSuccess;
+
         /** Whether it passes its readiness check, if it has one. */
         boolean ready;
 
@@ -172,6 +177,13 @@ final class FakeTasks {
         move(task, TaskState.TASK_RUNNING, "");
     }
 
+    /** It has passed its check before, unless that is its first result. */
+    void failCheck(FakeTask task, int times) {
+        task.firstSuccess = Boolean.TRUE.equals(task.healthy) ? Instant.EPOCH : task.firstSuccess;
+        task.failures = times;
+        health(task, false);
+    }
+
     private void move(FakeTask task, TaskState state, String message) {
         if (task.live()) {
             task.state = state;
@@ -212,7 +224,7 @@ final class FakeTasks {
     private TaskStatus status(FakeTask task) {
         HealthReport report = task.healthy == null
                 ? null
-                : new HealthReport(task.healthy, task.healthy ? 0 : 1, null, null, null, null);
+                : new HealthReport(task.healthy, task.healthy ? 0 : task.failures, task.firstSuccess, null, null, null);
         return new TaskStatus(
                 task.info.taskId(),
                 task.state,

@@ -34,7 +34,7 @@ record ContainerExec(Engine engine, Started container, ExecStarts starts) {
                         .asText());
     }
 
-    /** @throws EngineException if the engine does not answer, which says nothing about the task */
+    /** @throws EngineException if the engine does not answer or start it, which says nothing about the task */
     CommandOutcome run(String command, Duration timeout) throws EngineException {
         CommandOutcome outcome = run(List.of(SHELL, "-c", command), timeout);
         if (!outcome.output().contains(SHELL + ": no such file")
@@ -53,10 +53,10 @@ record ContainerExec(Engine engine, Started container, ExecStarts starts) {
     }
 
     private CommandOutcome run(List<String> command, Duration timeout) throws EngineException {
+        ObjectNode request = Json.object().put("AttachStdout", true).put("AttachStderr", true);
+        request.set("Cmd", Json.texts(command));
+        String exec = begin(request);
         try {
-            ObjectNode request = Json.object().put("AttachStdout", true).put("AttachStderr", true);
-            request.set("Cmd", Json.texts(command));
-            String exec = begin(request);
             return await(exec, timeout);
         } catch (EngineException e) {
             if (e.isUnanswered()) {
@@ -75,12 +75,19 @@ record ContainerExec(Engine engine, Started container, ExecStarts starts) {
                 kill(ended);
                 return new CommandOutcome(null, "did not end with its output: " + printed);
             }
+            if (ended.path("ExitCode").isNull()) {
+                throw new EngineException(0, "the engine has not started the command", null);
+            }
             return new CommandOutcome(ended.path("ExitCode").asInt(), printed);
         } catch (EngineException e) {
             if (!(e.getCause() instanceof TimeoutException)) {
                 throw e;
             }
-            kill(engine.get(exec + "/json"));
+            JsonNode late = engine.get(exec + "/json");
+            if (late.path("Pid").asInt(-1) == 0) {
+                throw new EngineException(0, "the engine has not started the command", e);
+            }
+            kill(late);
             return new CommandOutcome(null, "did not end within " + timeout.toMillis() + " ms");
         } finally {
             starts.end(exec);

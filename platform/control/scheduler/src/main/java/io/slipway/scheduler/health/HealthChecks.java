@@ -116,7 +116,7 @@ public final class HealthChecks {
      * Marathon's own checks compare before they count, so they kill a task after one failure more than the limit, and
      * never with 0. Mesos checks count exactly, and with 0 kill it at the first failure.
      */
-    private static int maxFailures(AppHealthCheck check) {
+    static int maxFailures(AppHealthCheck check) {
         int max = check.maxConsecutiveFailures();
         if (isOfMesos(check)) {
             return Math.max(1, max);

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.instance;
 
+import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.scheduler.instance.InstanceMachine.Outcome;
 import java.time.Instant;
@@ -37,7 +38,7 @@ final class PodMachine {
         Run next = run.reported(
                         run.startedAt() == null && condition == Condition.RUNNING ? now : run.startedAt(),
                         healthy(tasks),
-                        null,
+                        lastFailure(run, status, tasks),
                         message(run, status, name),
                         run.containerId())
                 .with(tasks)
@@ -72,6 +73,15 @@ final class PodMachine {
         return active.contains(Condition.KILLING) || tasks.stream().anyMatch(PodTask::hasFailed)
                 ? Condition.KILLING
                 : active.get(0);
+    }
+
+    /** While a check of the pod fails, the last report of a failure. */
+    private static @Nullable HealthReport lastFailure(Run run, TaskStatus status, List<PodTask> tasks) {
+        HealthReport report = status.check();
+        if (!Boolean.FALSE.equals(healthy(tasks))) {
+            return null;
+        }
+        return report == null || report.alive() ? run.health() : report;
     }
 
     /** A pod is healthy when all its unfinished tasks with a health check are healthy. */

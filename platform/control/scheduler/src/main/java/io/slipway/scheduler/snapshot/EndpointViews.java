@@ -7,6 +7,7 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.PodTask;
@@ -197,7 +198,7 @@ public final class EndpointViews {
         if (instance.isToBeKilled() || instance.condition() == Condition.KILLING) {
             return Endpoint.State.STOPPING;
         }
-        if (!app.hasHealthChecks() || Boolean.TRUE.equals(run.healthy())) {
+        if (!app.hasHealthChecks() || Boolean.TRUE.equals(run.healthy()) || Serving.isTolerated(app, run)) {
             return run.checks().isReady() ? Endpoint.State.READY : Endpoint.State.UNCHECKED;
         }
         return run.healthy() == null ? Endpoint.State.UNCHECKED : Endpoint.State.UNHEALTHY;

@@ -63,7 +63,7 @@ final class Claims {
             Optional<Endpoint> endpoint = ofApp.map(known -> known.get(task.id()));
             Backend.State state = ofApp.isEmpty()
                     ? combined(own, stopping.contains(task.id()) ? Endpoint.State.STOPPING : Endpoint.State.READY)
-                    : combined(own, endpoint.map(Endpoint::state).orElse(Endpoint.State.UNCHECKED));
+                    : ofApp(own, endpoint.map(Endpoint::state).orElse(Endpoint.State.UNCHECKED));
             int weight = endpoint.map(Endpoint::weight).orElse(Endpoint.WEIGHT);
             for (Entry.Port label : task.labels()) {
                 int gate = endpoint.map(one -> gate(apps.get(PathId.absolute(task.app())), one, label.name()))
@@ -87,12 +87,7 @@ final class Claims {
                                     task.owner(),
                                     domains.computeIfAbsent(task.app(), Claims::groupDomain),
                                     name,
-                                    new Backend(
-                                            task.id(),
-                                            container.address(),
-                                            0,
-                                            reach.stateOf(task, state, apps),
-                                            weight)))));
+                                    new Backend(task.id(), container.address(), 0, state, weight)))));
         }
         claiming.forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
         claims.addAll(domains.isEmpty() ? List.of() : ContainerReach.forOtherVersions(claims));
@@ -218,6 +213,12 @@ final class Claims {
 
     private static String groupDomain(String app) {
         return ShortNames.domain(ShortNames.groupOf(app)).orElse("");
+    }
+
+    /** The master has the last result of a check. Only the scheduler knows how many failures the app allows. */
+    private static Backend.State ofApp(Backend.State ofMaster, Endpoint.State ofScheduler) {
+        boolean tolerated = ofMaster == Backend.State.UNHEALTHY && ofScheduler == Endpoint.State.READY;
+        return tolerated ? Backend.State.READY : combined(ofMaster, ofScheduler);
     }
 
     /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */

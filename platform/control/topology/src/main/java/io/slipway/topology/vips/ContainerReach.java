@@ -1,8 +1,6 @@
 package io.slipway.topology.vips;
 
 import io.slipway.dns.names.Entry;
-import io.slipway.endpoints.AppEndpoints;
-import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.VipLabel;
 import io.slipway.topology.network.plan.Peer;
 import io.slipway.vips.table.Backend;
@@ -47,21 +45,6 @@ public record ContainerReach(boolean allPorts, boolean direct, List<Peer> peers)
                 .flatMap(one -> Optional.ofNullable(one.ports().get(label))
                         .map(port -> new Backend(onHost.task(), one.address(), port, onHost.state(), onHost.weight())))
                 .orElse(onHost);
-    }
-
-    /**
-     * Returns the state of a task for all its ports. On {@code slipway up}, definitions for 0.2.0 may need to reach a
-     * container without host ports before it is healthy. It then serves as a stopping one does: while no other can.
-     */
-    Backend.State stateOf(Entry.Backend task, Backend.State state, Map<PathId, AppEndpoints> apps) {
-        boolean lastResort = allPorts
-                && !direct
-                && (state == Backend.State.UNCHECKED || state == Backend.State.UNHEALTHY)
-                && task.labels().stream().allMatch(label -> label.number() == 0)
-                && Optional.ofNullable(apps.get(PathId.absolute(task.app())))
-                        .filter(app -> !"true".equals(app.app().labels().get("SLIPWAY_ALL_PORTS")))
-                        .isPresent();
-        return lastResort ? Backend.State.STOPPING : state;
     }
 
     /** Returns the claim for all ports of a short name. */

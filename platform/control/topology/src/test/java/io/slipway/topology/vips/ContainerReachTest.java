@@ -14,15 +14,12 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.topology.names.TaskLabels;
 import io.slipway.topology.network.Tasks;
-import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.VipPlanner;
 import io.slipway.vips.table.VipTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerReachTest {
     private static final PathId ID = PathId.absolute("/shop/db");
@@ -86,22 +83,5 @@ class ContainerReachTest {
     void afterTheNetworkIsOffMappedPortsNeedNoTunnel() {
         assertThat(plan(false, "10.200.0.2", Endpoint.State.READY))
                 .contains("80 [10.0.0.1:31000=90, 10.200.0.3:80=10]");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "false, false, false, STOPPING",
-        "true, false, false, UNHEALTHY",
-        "false, true, false, UNHEALTHY",
-        "false, false, true, UNHEALTHY"
-    })
-    void onlyAnEarlierDefinitionWithoutHostPortsOnUpIsReachedWhileUnhealthy(
-            boolean cluster, boolean mapped, String label, Backend.State expected) {
-        AppEndpoints app = new AppEndpoints(
-                AppDefinition.of(ID).labels(Map.of("SLIPWAY_ALL_PORTS", label)).build(), List::of);
-        Entry.Backend task = (Entry.Backend) entry(mapped ? MAPPED : UNMAPPED, "10.200.0.3");
-
-        assertThat(new ContainerReach(true, cluster, List.of()).stateOf(task, Backend.State.UNHEALTHY, Map.of(ID, app)))
-                .isEqualTo(expected);
     }
 }

@@ -56,10 +56,18 @@ public record Vip(String name, String address, String protocol, int port, String
         return name.isEmpty() ? address : "127." + address.substring(NAMED.length());
     }
 
-    /** The backends that get new connections. Those that are about to stop are better than none. */
+    /**
+     * The backends that get new connections. Those that are about to stop are better than none. A short name then leads
+     * to whatever runs, as under Compose.
+     */
     public List<Backend> serving() {
         List<Backend> ready = in(Backend.State.READY);
-        return ready.isEmpty() ? in(Backend.State.STOPPING) : ready;
+        List<Backend> chosen = ready.isEmpty() ? in(Backend.State.STOPPING) : ready;
+        return chosen.isEmpty() && isShortName()
+                ? backends.stream()
+                        .filter(one -> one.state() != Backend.State.STANDBY && one.gate() == 0)
+                        .toList()
+                : chosen;
     }
 
     private List<Backend> in(Backend.State state) {
