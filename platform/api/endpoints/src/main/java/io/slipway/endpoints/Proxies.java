@@ -37,6 +37,7 @@ public final class Proxies {
 
     private final LongSupplier nanos;
     private final TrafficLedger ledger;
+    private final RouteAnswers answers;
     private final Predicate<String> runs;
     private final Map<String, List<Watch>> byOwner = new HashMap<>();
     private final Map<ProxyKind, List<Watch>> byKind = new EnumMap<>(ProxyKind.class);
@@ -116,11 +117,17 @@ public final class Proxies {
         this.runs = runs;
         this.nanos = nanos;
         this.ledger = new TrafficLedger(nanos);
+        this.answers = new RouteAnswers(nanos);
     }
 
     /** The requests to all tasks, watched or not. */
     public TrafficLedger ledger() {
         return ledger;
+    }
+
+    /** What the clients of each route have got. */
+    public RouteAnswers routes() {
+        return answers;
     }
 
     /** Replaces the tasks that one component wants to know about. */
@@ -283,13 +290,26 @@ public final class Proxies {
         });
     }
 
-    /** What all load balancers report about themselves. The checks of a silent one are out of date, and left out. */
+    /**
+     * What all load balancers report about themselves. The checks of a silent one are out of date, and left out. An app
+     * whose backends work has a failure too if its clients get no good answers.
+     */
     public synchronized List<About> balancers() {
         return present(Set.of(ProxyKind.EDGE))
-                .map(proxy -> isSilent(proxy)
-                        ? new About(proxy.about.task, proxy.about.refusals, proxy.about.faults)
-                        : proxy.about)
+                .map(proxy -> new About(
+                        proxy.about.task,
+                        proxy.about.refusals,
+                        proxy.about.faults,
+                        isSilent(proxy)
+                                ? List.of()
+                                : proxy.about.backends.stream()
+                                        .map(this::withAnswers)
+                                        .toList()))
                 .toList();
+    }
+
+    private Backends withAnswers(Backends checked) {
+        return checked.failure().isEmpty() ? new Backends(checked.app(), answers.failure(checked.app())) : checked;
     }
 
     /**

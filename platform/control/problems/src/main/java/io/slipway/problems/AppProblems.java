@@ -117,7 +117,10 @@ record AppProblems(
                 .map(found -> withOutage(found, outage))
                 .or(() -> outage.isEmpty()
                         ? recovering(app)
-                        : Optional.of(after(OUTAGE, problem(app, outage, "show").criticalIf(true))))
+                        : Optional.of(after(
+                                OUTAGE,
+                                problem(app, (down ? "" : "still, ") + outage, "show")
+                                        .criticalIf(true))))
                 .map(found -> excusable ? excused(found, app, around) : found)
                 .map(found -> down && around.reached() && app.count(InstanceState.UNREACHABLE) > 0
                         ? warning(found, "edge can still connect to it")

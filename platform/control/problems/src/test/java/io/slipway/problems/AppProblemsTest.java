@@ -287,7 +287,7 @@ class AppProblemsTest {
         assertThat(listed())
                 .matches(Problem::isCritical)
                 .extracting(Problem::path, Problem::cause)
-                .containsExactly("/shop/cart", "1 of 1 ready; no backend");
+                .containsExactly("/shop/cart", "1 of 1 ready; still, no backend");
         edgesSay("", "");
         pass(5, running);
         assertThat(ended).hasSize(1);

@@ -107,6 +107,7 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
         Map<String, TaskTraffic> all = new HashMap<>();
         report.tasks().forEach(task -> all.put(task.task(), task.traffic()));
         Map<String, TaskTraffic> tasks = proxies.ledger().report(id, kind, all, proxies.wanted(kind));
+        proxies.routes().add(kind == ProxyKind.EDGE ? report.routes() : List.of());
         Duration pause = switch (proxies.report(id, report.host(), kind, tasks, report.about())) {
             case AWAITED -> AWAITED;
             case COUNTING -> COUNTING;

@@ -7,6 +7,7 @@ import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Refusal;
+import io.slipway.endpoints.RouteAnswers;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
@@ -28,7 +29,8 @@ record TrafficReport(
         @JsonSetter(contentNulls = Nulls.FAIL) List<OfTask> tasks,
         @JsonSetter(contentNulls = Nulls.FAIL) List<Refusal> refused,
         @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Fault> faults,
-        @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Backends> backends) {
+        @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Backends> backends,
+        @JsonSetter(contentNulls = Nulls.FAIL) List<RouteAnswers.Report> routes) {
     static final JsonCodec JSON = new JsonCodec(JsonForms.LONG_OR_TEXT);
 
     private static final int NAME_MAX = 255;

@@ -163,11 +163,7 @@ class ReleaseSystemTest {
             rows.add(row(strategy, "good", "works", "live"));
             rows.add(row(strategy, "crash", "never starts", "rolled-back"));
             rows.add(row(strategy, "sick", "fails its health check", "rolled-back"));
-            rows.add(row(
-                    strategy,
-                    "errors",
-                    "is healthy, answers 500",
-                    strategy.equals("rolling") ? "live" : "rolled-back"));
+            rows.add(row(strategy, "errors", "is healthy, answers 500", "rolled-back"));
             boolean waits = !strategy.equals("rolling");
             List<String> options = new ArrayList<>(STRATEGIES.get(strategy));
             options.add("--until-hold");

@@ -1,6 +1,7 @@
 package io.slipway.universe.edge;
 
 import io.slipway.runtime.time.Clock;
+import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Balancer;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +122,27 @@ final class Edge {
     /** What fails for each routed app; see {@link Outages#of}. */
     synchronized Map<String, String> outages() throws IOException {
         return state.serves() ? Outages.of(routes, balancer.working()) : Map.of();
+    }
+
+    /** What a route to an app has answered. It is named by its first host, or its port. */
+    record Answered(String app, String route, AnswerCounter.Answers answers) {}
+
+    /** Since the last call. */
+    synchronized List<Answered> answers() throws IOException {
+        Map<String, AnswerCounter.Answers> counted = state.serves() ? balancer.answers() : Map.of();
+        List<Answered> all = new ArrayList<>();
+        for (Route route : routes.all()) {
+            AnswerCounter.Answers own = counted.get(route.name());
+            if (own != null) {
+                String name = route.rules().isEmpty()
+                        ? "the port " + route.port()
+                        : route.rules().get(0).toString();
+                routes.apps()
+                        .getOrDefault(route.name(), Set.of())
+                        .forEach(app -> all.add(new Answered(app, name, own)));
+            }
+        }
+        return all;
     }
 
     /** See {@link Balancer#avoidHangs}. */

@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.Routes;
 import java.io.IOException;
@@ -40,18 +41,16 @@ final class TrafficReports {
                 .with("task", task)
                 .with("backends", backends())
                 .with(
+                        "routes",
+                        Json.array(edge.answers().stream()
+                                .map(TrafficReports::json)
+                                .toList()))
+                .with(
                         "refused",
                         Json.array(edge.refused().stream()
                                 .map(TrafficReports::json)
                                 .toList()))
-                .with(
-                        "faults",
-                        Json.array(edge.faults().entrySet().stream()
-                                .map(fault -> Json.object()
-                                        .with("app", fault.getValue())
-                                        .with("reason", fault.getKey())
-                                        .with("critical", Edge.isCritical(fault.getKey())))
-                                .toList()))
+                .with("faults", faults(edge))
                 .with(
                         "tasks",
                         Json.array(wanted.stream()
@@ -65,6 +64,30 @@ final class TrafficReports {
             throw new IOException("the cluster has answered " + response.status());
         }
         wanted = Json.parse(response.body()).get("tasks").texts();
+    }
+
+    /** As the leader and the status page have them. */
+    static Json faults(Edge edge) {
+        return Json.array(edge.faults().entrySet().stream()
+                .map(fault -> Json.object()
+                        .with("app", fault.getValue())
+                        .with("reason", fault.getKey())
+                        .with("critical", Edge.isCritical(fault.getKey())))
+                .toList());
+    }
+
+    private static Json json(Edge.Answered route) {
+        AnswerCounter.Answers counts = route.answers();
+        return Json.object()
+                .with("app", route.app())
+                .with("route", route.route())
+                .with(
+                        "answers",
+                        Json.object()
+                                .with("good", counts.good())
+                                .with("rejected", counts.rejected())
+                                .with("failed", counts.failed()))
+                .with("open", counts.open());
     }
 
     private Json backends() throws IOException {

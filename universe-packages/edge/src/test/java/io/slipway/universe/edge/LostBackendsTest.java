@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -42,6 +43,39 @@ class LostBackendsTest extends EdgeFixture {
                         "",
                         "/none",
                         "has no working backend for the port " + port));
+    }
+
+    @Test
+    void countsWhatTheTasksOfEachRouteAnswerSinceTheLastReport() throws IOException, InterruptedException {
+        route(
+                app("/web", "VHOST=a", backend("web")),
+                app("/stuck", "VHOST=b", frozen().getAddress().getPort()),
+                app("/tls", "VHOST=c;REDIRECT_TO_HTTPS=true", backend("tls")));
+        List.of(get(http, "a", "/"), get(http, "a", "/fail"), get(http, "a", "/fail"), get(http, "c", "/"))
+                .forEach(answer -> assertThat(answer).startsWith("HTTP/1.1"));
+        Map<String, List<Long>> sums = new HashMap<>();
+        Callable<Map<String, List<Long>>> report = () -> {
+            edge.answers()
+                    .forEach(one -> sums.merge(
+                            one.route(),
+                            List.of(
+                                    one.answers().good(),
+                                    one.answers().failed(),
+                                    one.answers().open()),
+                            (sum, more) -> List.of(sum.get(0) + more.get(0), sum.get(1) + more.get(1), more.get(2))));
+            return sums;
+        };
+        Socket client = request("b");
+        Await.until(
+                "an open request",
+                () -> List.of(0L, 0L, 1L).equals(report.call().get("b")));
+        client.close();
+        Await.until(
+                "the abandoned request",
+                () -> List.of(0L, 1L, 0L).equals(report.call().get("b")));
+
+        assertThat(sums).containsOnlyKeys("a", "b");
+        assertThat(sums.get("a")).startsWith(1L, 2L);
     }
 
     private void routeUnreachable(int port, String replacement) throws InterruptedException {

@@ -46,7 +46,7 @@ record Comparison(Verdict verdict, String message) {
     }
 
     /** The lower end of Wilson's score interval. */
-    private static double leastRate(Counts counts) {
+    static double leastRate(Counts counts) {
         double all = counts.requests();
         double errors = Math.min(all, (double) counts.errors());
         double spread = SURE * Math.sqrt(errors * (all - errors) / all + SURE * SURE / 4);

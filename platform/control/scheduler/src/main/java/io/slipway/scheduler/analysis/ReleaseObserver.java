@@ -45,6 +45,8 @@ public final class ReleaseObserver {
     private final Supplier<Probes> probes;
     private Map<Key, Analysis> analyses = Map.of();
 
+    private Map<String, AnswerCheck> answers = Map.of();
+
     private record Key(String release, int step, PathId app) {}
 
     /** Asks {@code proxies} about the tasks of divided apps. */
@@ -111,7 +113,36 @@ public final class ReleaseObserver {
             Optional<String> why = warmups.lack(release).or(() -> Optional.ofNullable(unrouted.get(release.id())));
             observations.computeIfPresent(release.id(), (id, seen) -> seen.withUnreachable(why));
         }
+        compareAnswers(deploying, observations, now);
         return observations;
+    }
+
+    private void compareAnswers(List<Release> deploying, Map<String, Observation> observations, Instant now) {
+        Map<String, AnswerCheck> used = new HashMap<>();
+        for (Release release : deploying) {
+            AnswerCheck check = Objects.requireNonNullElseGet(
+                    answers.get(release.id()), () -> new AnswerCheck(proxies.routes(), compared(release)));
+            used.put(release.id(), check);
+            if (core.deployment(release.status().deployments().get(0)).isEmpty()) {
+                Comparison result = check.look(now);
+                observations.computeIfPresent(
+                        release.id(), (id, seen) -> seen.withAnswers(result.verdict(), result.message()));
+            }
+        }
+        answers = used;
+    }
+
+    /** Also the apps that keep their tasks: a new backend can break its frontend. */
+    private List<PathId> compared(Release release) {
+        Staging staging = release.plan().policy().staging();
+        if (replaced(release).findAny().isEmpty()
+                || (staging != null && staging.checks().isEmpty())) {
+            return List.of();
+        }
+        return release.plan().apps().keySet().stream()
+                .filter(id -> !release.isNew(id)
+                        && core.runSpec(id).filter(Edges::isChecked).isPresent())
+                .toList();
     }
 
     /** One task of each app is watched, so that load balancers report every second. */
@@ -122,7 +153,9 @@ public final class ReleaseObserver {
             if (release.status().state() == ReleaseStatus.State.DEPLOYING
                     && !release.status().isStaged()) {
                 observations.put(release.id(), new Observation(List.of(), List.of(), List.of(), refusal(release)));
-                balanced(release)
+                release.plan().apps().keySet().stream()
+                        .flatMap(id -> core.runSpec(id).stream())
+                        .filter(RunSpec::isBalanced)
                         .flatMap(app -> core.instances(app.id()).stream().limit(1))
                         .forEach(one -> watched.add(
                                 new Watch(one.taskId().value(), Set.of(ProxyKind.EDGE), 0, Watch.Purpose.COUNT)));
@@ -132,16 +165,15 @@ public final class ReleaseObserver {
         return observations;
     }
 
-    /** The apps for load balancers whose tasks the release replaces. */
-    private Stream<RunSpec> balanced(Release release) {
+    /** The apps whose tasks the release replaces. */
+    private Stream<RunSpec> replaced(Release release) {
         return release.plan().before().values().stream()
                 .flatMap(old -> core
                         .root()
                         .runSpec(old.id())
-                        .filter(app -> app.isBalanced()
-                                && !app.versionInfo()
-                                        .lastConfigChangeAt()
-                                        .equals(old.versionInfo().lastConfigChangeAt()))
+                        .filter(app -> !app.versionInfo()
+                                .lastConfigChangeAt()
+                                .equals(old.versionInfo().lastConfigChangeAt()))
                         .stream());
     }
 
@@ -149,7 +181,7 @@ public final class ReleaseObserver {
         Stream<RunSpec> withHosts = release.plan().apps().keySet().stream()
                 .flatMap(id -> core.runSpec(id).stream())
                 .filter(app -> !Edges.checked(app).isEmpty());
-        return Stream.concat(balanced(release), withHosts)
+        return Stream.concat(replaced(release).filter(RunSpec::isBalanced), withHosts)
                 .flatMap(app -> proxies.refusal(app.id(), app.versionInfo().lastConfigChangeAt()).stream())
                 .findFirst();
     }

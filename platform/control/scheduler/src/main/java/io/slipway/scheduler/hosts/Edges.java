@@ -56,13 +56,19 @@ public final class Edges {
 
     /** The routes that a release of this app checks. */
     public static List<HostRoute> checked(RunSpec app) {
-        return app.instances() > 0 && CHECK.isOn(app.labels()) ? HostRoute.of(app) : List.of();
+        return isChecked(app) ? HostRoute.of(app) : List.of();
+    }
+
+    /** Whether a release of this app depends on what edge reports. */
+    public static boolean isChecked(RunSpec app) {
+        return app.instances() > 0 && app.isBalanced() && CHECK.isOn(app.labels());
     }
 
     /** The routes that an edge has to confirm before a release of these apps is live. */
     public List<HostRoute> awaited(RunSpec app, Collection<PathId> released) {
         return checked(app).stream()
-                .filter(route -> !serving(route).isEmpty() && !isHandedOver(route, released))
+                .filter(route ->
+                        serving(route).stream().anyMatch(edge -> !edge.denies(route)) && !isHandedOver(route, released))
                 .toList();
     }
 
@@ -103,8 +109,7 @@ public final class Edges {
             }
             for (Proxies.EdgeReport report : edge.reports()) {
                 if (route.isDeniedBy(report)) {
-                    return Optional.of("edge on " + report.host() + " does not give " + route.claim() + " to "
-                            + route.app() + ": it is taken");
+                    continue; // it waits for the host without holding up the release that is to take it over
                 } else if (tasks.stream().noneMatch(report.served()::contains)) {
                     return Optional.of(
                             "edge on " + report.host() + " does not route " + route.claim() + " to " + route.app());

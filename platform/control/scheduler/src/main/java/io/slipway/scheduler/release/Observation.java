@@ -11,15 +11,18 @@ import java.util.Optional;
  * @param apps the divided apps
  * @param behind the proxies that do not have the present weights yet
  * @param results of the checks, in this step
- * @param refusal why a load balancer leaves out the new version; also of a release without stages
+ * @param refusal why a load balancer leaves out the new version, or its clients get worse answers; also of a release
+ *     without stages
  * @param unreachable why requests do not reach the new instances, although they run; also without stages
+ * @param comparing whether the answers that clients get after the rollout are still being compared
  */
 public record Observation(
         List<Versions> apps,
         List<String> behind,
         List<Stage.Result> results,
         Optional<String> refusal,
-        Optional<String> unreachable) {
+        Optional<String> unreachable,
+        boolean comparing) {
     /** Of a release without stages. */
     public static final Observation NONE = new Observation(List.of(), List.of(), List.of(), Optional.empty());
 
@@ -40,12 +43,19 @@ public record Observation(
 
     /** Of instances that requests reach. */
     public Observation(List<Versions> apps, List<String> behind, List<Stage.Result> results, Optional<String> refusal) {
-        this(apps, behind, results, refusal, Optional.empty());
+        this(apps, behind, results, refusal, Optional.empty(), false);
     }
 
     /** Returns a copy with another {@link #unreachable}. */
     public Observation withUnreachable(Optional<String> why) {
-        return new Observation(apps, behind, results, refusal, why);
+        return new Observation(apps, behind, results, refusal, why, comparing);
+    }
+
+    /** Returns a copy with the state of the comparison of answers. */
+    public Observation withAnswers(Stage.Verdict verdict, String message) {
+        Optional<String> worse = Optional.of(message).filter(any -> verdict == Stage.Verdict.BAD);
+        return new Observation(
+                apps, behind, results, refusal.or(() -> worse), unreachable, verdict == Stage.Verdict.PENDING);
     }
 
     /** Why the new version is not complete for this step; empty if it is. */

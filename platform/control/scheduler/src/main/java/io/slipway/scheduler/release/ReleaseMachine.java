@@ -15,10 +15,11 @@ import java.util.Optional;
  * <ul>
  *   <li>New to Deploying: the deployment of the new version has started.
  *   <li>Deploying to Live: the deployment has finished, and all instances run the new version and are healthy. Apps
- *       without health checks must run for a minimum time, and accept connections. Edge routes their hosts to them.
+ *       without health checks must run for a minimum time, and accept connections. Edge routes their hosts to them,
+ *       and its clients get answers that are not clearly worse than before.
  *   <li>Deploying to RollingBack, or to Failed without automatic rollback: too many tasks of the new version failed,
  *       the deployment ended while tasks of the previous version still run, or the apps were not live in time.
- *       The same if a load balancer refuses the labels of the new version.
+ *       The same if a load balancer refuses the labels of the new version, or its answers are clearly worse.
  *   <li>Deploying to Failed: another request changed or deleted one of the apps. That change is not rolled back.
  *   <li>Deploying to RollingBack or Failed: a user aborted the release.
  *   <li>RollingBack to RolledBack: the previous version is live, by the same rules, and new apps are deleted.
@@ -60,11 +61,11 @@ public final class ReleaseMachine {
         }
         Optional<Problem> problem =
                 overtaken.or(() -> failed).or(() -> stage == null ? incomplete(apps) : Optional.empty());
+        Optional<Problem> late = late(release, apps, seen, stage == null ? status.timedSince() : stage.since(), now);
         if (problem.isEmpty() && seen.unreachable().isEmpty() && isLive(release, apps, now)) {
-            return Optional.of(status.succeeded(now));
+            return seen.comparing() && late.isEmpty() ? Optional.empty() : Optional.of(status.succeeded(now));
         }
-        return problem.or(() -> late(release, apps, seen, stage == null ? status.timedSince() : stage.since(), now))
-                .map(why -> stopped(release, why, now));
+        return problem.or(() -> late).map(why -> stopped(release, why, now));
     }
 
     private static ReleaseStatus stopped(Release release, Problem why, Instant now) {

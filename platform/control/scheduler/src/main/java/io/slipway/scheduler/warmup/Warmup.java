@@ -50,6 +50,7 @@ final class Warmup {
     private final Map<TaskId, Instant> accepting = new HashMap<>();
     private Set<TaskId> settled = Set.of();
     private Optional<String> lack = Optional.empty();
+    private boolean givesUp;
 
     /** @param history the stored versions of the app */
     Warmup(RunSpec app, List<Instance> instances, List<RunSpec> history, Duration minRunning, PortProber prober) {
@@ -62,6 +63,12 @@ final class Warmup {
                 .limit(isChecked(app) ? 0 : OLD_PROBES)
                 .flatMap(one -> one.definitionIn(history).map(old -> openPorts(old, one)).stream())
                 .toList();
+    }
+
+    /** For a deployment of Marathon's API, which has no time limit and must end as it does in Marathon. */
+    Warmup givingUp() {
+        givesUp = true;
+        return this;
     }
 
     static boolean isChecked(RunSpec app) {
@@ -172,7 +179,7 @@ final class Warmup {
                     .map(found -> found.containsAll(ports.values()))
                     .orElse(true);
             if (open
-                    || ((ProxyKind.of(app).isEmpty() || hasOnlyUndeclaredPorts())
+                    || ((givesUp || ProxyKind.of(app).isEmpty() || hasOnlyUndeclaredPorts())
                             && StoredTimes.hasPassed(instance.since(), PATIENCE, now))) {
                 accepting.put(task, now);
             }

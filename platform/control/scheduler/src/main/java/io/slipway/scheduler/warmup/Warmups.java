@@ -1,14 +1,17 @@
 package io.slipway.scheduler.warmup;
 
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.hosts.Edges;
 import io.slipway.scheduler.hosts.HostRoute;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link Warmup} of each app that a release deploys. It lasts as long as the deployment, also if the release has
+ * The {@link Warmup} of each app that a release deploys, and of each app behind a proxy that another deployment
+ * restarts. It lasts as long as the deployment, also if the release has
  * failed. Nothing is stored: a new leader keeps the old instances until it has asked again. On the loop.
  */
 public final class Warmups {
@@ -80,7 +84,39 @@ public final class Warmups {
                         }
                     });
         }
+        for (Deployment deployment : core.deployments()) {
+            deployment.after().values().stream()
+                    .filter(app -> isProbedIn(deployment, app))
+                    .forEach(app -> {
+                        List<Instance> instances = core.instances(app.id());
+                        Warmup warmup = next.computeIfAbsent(
+                                Key.of(app),
+                                key -> Objects.requireNonNullElseGet(
+                                        all.get(key),
+                                        () -> new Warmup(
+                                                        app,
+                                                        instances,
+                                                        core.trees().versions(app.id()),
+                                                        Duration.ZERO,
+                                                        prober)
+                                                .givingUp()));
+                        if (warmup.advance(instances, Set.of(), now)) {
+                            progressed.add(app.id());
+                        }
+                    });
+        }
         all = next;
+    }
+
+    /** Outside a release, only where clients would notice, and nothing else keeps them from a starting instance. */
+    private boolean isProbedIn(Deployment deployment, RunSpec app) {
+        RunSpec before = deployment.before().get(app.id());
+        return before != null
+                && !Key.of(before).equals(Key.of(app))
+                && !Warmup.isChecked(app)
+                && isProbed(app)
+                && !ProxyKind.of(app).isEmpty()
+                && core.releases().startedBy(deployment.id()).isEmpty();
     }
 
     /** Returns and clears the apps of which an instance has settled. */
@@ -94,7 +130,8 @@ public final class Warmups {
     public List<Instance> settled(RunSpec app, List<Instance> fresh) {
         if (!isProbed(app)
                 || core.deploymentOf(app.id())
-                        .flatMap(deployment -> core.releases().startedBy(deployment.id()))
+                        .filter(deployment ->
+                                core.releases().startedBy(deployment.id()).isPresent() || isProbedIn(deployment, app))
                         .isEmpty()) {
             return fresh;
         }

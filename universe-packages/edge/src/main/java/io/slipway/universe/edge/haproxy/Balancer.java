@@ -27,6 +27,8 @@ public final class Balancer {
     private Set<Integer> ports = Set.of();
     private UnservedCounter unserved = new UnservedCounter(List.of());
 
+    private AnswerCounter answers = new AnswerCounter();
+
     /** The last figures of each {@code backend/server}. */
     private final Map<String, ServerCounter> figures = new HashMap<>();
 
@@ -84,6 +86,7 @@ public final class Balancer {
                 route -> Objects.requireNonNull(fresh.get(route.name())).lines()));
         slots = fresh;
         figures.clear();
+        answers = new AnswerCounter();
         hangs.reloaded();
         unserved = new UnservedCounter(routes);
         structure = next;
@@ -122,6 +125,11 @@ public final class Balancer {
                         new Traffic(0, 1, 0, 0, 0),
                         (known, idle) -> known.open() > 0 ? known : known.plus(idle)));
         return all;
+    }
+
+    /** What each route has answered since the last call, by its name. */
+    public Map<String, AnswerCounter.Answers> answers() throws IOException {
+        return answers.read(haproxy.statistics());
     }
 
     /** The names of the routes that have a working backend. */

@@ -1,0 +1,133 @@
+package io.slipway.scheduler.analysis;
+
+import io.slipway.endpoints.Answers;
+import io.slipway.endpoints.Counts;
+import io.slipway.endpoints.RouteAnswers;
+import io.slipway.marathonapi.PathId;
+import io.slipway.scheduler.release.Stage.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares what the routes of a release's apps answer after its rollout with what they answered before. Kept in memory:
+ * a new leader knows no earlier answers. On the loop.
+ */
+final class AnswerCheck {
+    private static final Duration BEFORE = Duration.ofMinutes(1);
+    private static final Duration RECENT = Duration.ofSeconds(10);
+
+    /** The next reports still have answers of the old version. */
+    private static final Duration REPORTS = Duration.ofSeconds(2);
+
+    /** A new version may fail its first requests. It is also the time for which an idle route is watched. */
+    private static final Duration LEAST = Duration.ofSeconds(10);
+
+    private static final Duration MOST = Duration.ofSeconds(30);
+
+    /** Edge gives up on a request after 50 s by default. */
+    private static final Duration MOST_WITHOUT_ANSWER = Duration.ofSeconds(65);
+
+    /** By how much the part of failed requests has to rise. */
+    private static final double MARGIN = 0.1;
+
+    private final RouteAnswers routes;
+    private final List<PathId> apps;
+    private final Map<Route, Answers> before;
+    private final Map<Route, Answers> justBefore;
+    private Map<Route, Answers> watched = Map.of();
+    private @Nullable Instant since;
+    private Comparison result = new Comparison(Verdict.PENDING, "");
+
+    private record Route(PathId app, String name) {}
+
+    AnswerCheck(RouteAnswers routes, List<PathId> apps) {
+        this.routes = routes;
+        this.apps = apps;
+        this.before = within(BEFORE);
+        this.justBefore = within(RECENT);
+    }
+
+    private Map<Route, Answers> within(Duration time) {
+        Map<Route, Answers> all = new LinkedHashMap<>();
+        apps.forEach(app ->
+                routes.within(app.toString(), time).forEach((name, answers) -> all.put(new Route(app, name), answers)));
+        return all;
+    }
+
+    /** Returns good or bad once that is decided, and pending until then. Only for a rollout that is complete. */
+    Comparison look(Instant now) {
+        if (since == null) {
+            since = now.plus(REPORTS);
+            watched = within(BEFORE);
+            watched.entrySet().removeIf(route -> route.getValue().total() < 3 && !isWaiting(route.getKey()));
+        }
+        if (result.verdict() == Verdict.PENDING) {
+            Duration elapsed = Duration.between(since, now);
+            Map<Route, Answers> after = within(elapsed);
+            Map<Route, Answers> recent = within(RECENT);
+            List<Comparison> all = watched.keySet().stream()
+                    .map(route -> compare(
+                            route,
+                            after.getOrDefault(route, Answers.NONE),
+                            recent.getOrDefault(route, Answers.NONE),
+                            elapsed))
+                    .toList();
+            result = Stream.of(Verdict.BAD, Verdict.PENDING)
+                    .flatMap(verdict -> all.stream().filter(one -> one.verdict() == verdict))
+                    .findFirst()
+                    .orElse(new Comparison(Verdict.GOOD, ""));
+        }
+        return result;
+    }
+
+    private boolean isWaiting(Route route) {
+        return routes.hasWaited(route.app().toString(), route.name(), RECENT);
+    }
+
+    private Comparison compare(Route route, Answers after, Answers recent, Duration elapsed) {
+        Answers old = before.getOrDefault(route, Answers.NONE);
+        double limit = MARGIN
+                + Math.max(
+                        old.failureRate(),
+                        justBefore.getOrDefault(route, Answers.NONE).failureRate());
+        boolean settled = elapsed.compareTo(LEAST) >= 0;
+        boolean over = elapsed.compareTo(MOST) >= 0;
+        if (settled
+                && after.failed() >= RouteAnswers.FEW
+                && Comparison.leastRate(new Counts(after.total(), after.failed(), 0)) > limit
+                && recent.failureRate() > limit) {
+            return worse(route, after.failed() + " of " + after.total() + " requests have failed", old.failed(), old);
+        }
+        // The 404s of a scanner only count where the good answers of everybody else have stopped.
+        long usual =
+                Math.max(old.good(), watched.getOrDefault(route, Answers.NONE).good());
+        boolean missed = usual >= RouteAnswers.FEW
+                && (over || usual * elapsed.toSeconds() >= RouteAnswers.FEW * BEFORE.toSeconds());
+        if (settled && missed && after.good() == 0 && after.rejected() >= RouteAnswers.FEW) {
+            return worse(
+                    route,
+                    after.rejected() + " of " + after.total()
+                            + " requests have got a status such as 404, and none has succeeded",
+                    old.rejected(),
+                    old);
+        }
+        boolean fine =
+                (after.good() >= RouteAnswers.FEW || settled) && after.good() > 0 && after.failureRate() <= limit;
+        boolean idle = settled && after.total() == 0 && !isWaiting(route);
+        boolean hangs = after.good() == 0 && isWaiting(route) && elapsed.compareTo(MOST_WITHOUT_ANSWER) < 0;
+        return new Comparison(fine || idle || (over && !hangs) ? Verdict.GOOD : Verdict.PENDING, "");
+    }
+
+    private static Comparison worse(Route route, String now, long then, Answers old) {
+        return new Comparison(
+                Verdict.BAD,
+                route.app() + " answers worse than before at " + route.name() + ": " + now + "; in the minute before, "
+                        + then + " of " + old.total()
+                        + " did. If that is intended, add the label SLIPWAY_ROUTE_CHECK=false");
+    }
+}

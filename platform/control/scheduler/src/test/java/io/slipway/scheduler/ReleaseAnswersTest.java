@@ -1,0 +1,113 @@
+package io.slipway.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.endpoints.Answers;
+import io.slipway.endpoints.RouteAnswers;
+import io.slipway.scheduler.release.ReleaseStatus;
+import io.slipway.scheduler.release.ReleaseStatus.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A release is not live if its clients get clearly worse answers. */
+class ReleaseAnswersTest {
+    private static final String LABELS = "'labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'shop.test'}";
+    private static final String APP = "{'id':'/web','cmd':'one'," + LABELS + "}";
+    private static final String POD =
+            "{'id':'/web'," + LABELS + ",'containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},"
+                    + "'exec':{'command':{'shell':'one'}},'endpoints':[{'name':'http','hostPort':0}]}]}";
+
+    private final ReleaseCluster releases = new ReleaseCluster();
+    private final TestCluster cluster = releases.cluster;
+    private String answers = "-";
+    private int second;
+
+    /** One letter for each second, repeated: good, 404, 500, an open request, none, or a scan beside a good one. */
+    private void startClients() {
+        cluster.time.newLoop("edge").every(Duration.ofSeconds(1), () -> {
+            char kind = answers.charAt(second++ % answers.length());
+            Answers got = new Answers(
+                    kind == 'g' || kind == 's' ? 1 : 0, kind == '4' ? 1 : kind == 's' ? 200 : 0, kind == '5' ? 1 : 0);
+            cluster.scheduler()
+                    .proxies()
+                    .routes()
+                    .add(
+                            kind == '-'
+                                    ? List.of()
+                                    : List.of(new RouteAnswers.Report("/web", "shop.test", got, kind == 'o' ? 1 : 0)));
+        });
+    }
+
+    private ReleaseStatus release(String first, String policy, String next, String before, String after) {
+        startClients();
+        releases.live(first);
+        answers = before;
+        cluster.advance(Duration.ofMinutes(1));
+        releases.start(policy, next);
+        cluster.until(() -> cluster.snapshot().deployments().isEmpty(), Duration.ofMinutes(1));
+        answers = after;
+        second = 0;
+        return releases.end();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        g          | 5                                        | ROLLED_BACK
+        g          | 4                                        | ROLLED_BACK
+        g          | 55g                                      | ROLLED_BACK
+        g----      | 5----                                    | ROLLED_BACK
+        g          | oooooooooooooooooooooooo5555555555555555 | ROLLED_BACK
+        g          | g                                        | LIVE
+        g          | ggggggggggggggggggg5                     | LIVE
+        g          | 555555gggggggggggggggggggggggggggggggggg | LIVE
+        g          | ooooooooooooooooooooooooooooog           | LIVE
+        g          | s                                        | LIVE
+        g          | -                                        | LIVE
+        -          | 4                                        | LIVE
+        5          | 5                                        | LIVE
+        4          | 4                                        | LIVE
+        """)
+    void comparesTheAnswersBeforeAndAfter(String before, String after, State end) {
+        assertThat(release(APP, "'autoRollback':true,", APP.replace("one", "two"), before, after)
+                        .state())
+                .isEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {APP, POD})
+    void withoutARollbackItFailsAndSaysWhy(String first) {
+        ReleaseStatus end = release(first, "", first.replace("one", "two"), "g", "5");
+
+        assertThat(end.state()).isEqualTo(State.FAILED);
+        assertThat(end.problem().message()).startsWith("/web answers worse than before at shop.test");
+    }
+
+    @Test
+    void theLabelAcceptsWorseAnswers() {
+        String next = APP.replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',");
+        assertThat(release(APP, "", next, "g", "5").state()).isEqualTo(State.LIVE);
+    }
+
+    @Test
+    void anUpdateOutsideAReleaseKeepsTheOldInstanceUntilTheNewOneListensOrAMinuteHasPassed() {
+        releases.live(APP);
+        var old = releases.tasks().get(0);
+        cluster.scheduler()
+                .probePortsWith((agent, task, ports) -> CompletableFuture.completedFuture(
+                        Optional.of(task.equals(old.info.taskId()) ? ports : Set.of())));
+
+        cluster.put("/web", "{'cmd':'two'}");
+        cluster.advance(Duration.ofSeconds(40));
+        assertThat(releases.tasks()).hasSize(2).contains(old);
+
+        cluster.advance(Duration.ofSeconds(40));
+        assertThat(releases.tasks()).hasSize(1).doesNotContain(old);
+    }
+}
