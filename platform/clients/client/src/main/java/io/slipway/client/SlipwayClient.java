@@ -117,6 +117,14 @@ public final class SlipwayClient {
         return api.get(Paths.below("/service", name) + "/status");
     }
 
+    /**
+     * The same of each instance of all load balancers that answer, with their {@code name}, and only what the caller
+     * sees.
+     */
+    public List<Json> edgeRoutes() {
+        return api.get("/net/v1/routes").get("edges").items();
+    }
+
     /** Whether the cluster serves its names over DNS. */
     public boolean servesDns() {
         return api.get("/mesos_dns/v1/config").get("DNSOn").flag(false);

@@ -77,8 +77,7 @@ public record AgentsApi(
                     .shows(Shows.NO_DEFINITIONS))
             .passes(Route.passed("GET", ANY + "/system/health|process/**", Need.VIEW, "an agent's process")
                     .shows(Shows.NO_DEFINITIONS))
-            .passes(Route.passed("GET", ANY + "/net/v1/vips/node", Need.VIEW, "an agent's connections to virtual IPs")
-                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", ANY + "/net/v1/vips/node", Need.VIEW, "an agent's connections to virtual IPs"))
             .passes(Route.passed("GET", ANY + "/**", Need.VIEW, "the rest of an agent's state"));
 
     private static final String PREFIX = "/agent/";

@@ -97,7 +97,7 @@ final class Lists {
                             Parameter.flag("older", "Also read the files of the event log."))
                     .by(page("-number", (lists, request) -> lists.events(request.query(), Sight.of(request)))),
             list("health", Shows.NO_DEFINITIONS).by(from("-severity", "/system/health/v1/report", JsonRows::health)),
-            list("vips", Shows.NO_DEFINITIONS)
+            list("vips", Shows.OWN)
                     .by(from("id", "/net/v1/vips/table", json -> JsonRows.of(json.path("vips"), "vip", "protocol"))),
             list("routes", Shows.OWN).by(from("id", "/net/v1/endpoints", json -> JsonRows.of(json.path("apps"), "id"))),
             list("roles", Shows.NO_DEFINITIONS)

@@ -10,6 +10,7 @@ import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.vips.copy.VipChanges;
 import io.slipway.vips.table.VipJson;
@@ -40,16 +41,15 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node, Una
                             .since(request.query().first("since").orElse(""))
                             .thenApply(VipsApi::json)),
             Route.of("listVips", "GET", ALL, Need.VIEW, "Lists the virtual IPs, as dcos-net does.")
-                    .shows(Shows.NO_DEFINITIONS)
+                    .shows(Shows.OWN)
                     .returns(200, "[object]")
-                    .by((api, request, path) -> api.page(VipJson::asDcosNet)),
+                    .by((api, request, path) -> api.page(request, VipJson::asDcosNet)),
             Route.of("getVipTable", "GET", TABLE, Need.VIEW, "Lists them with all backends, and labels without effect.")
-                    .shows(Shows.NO_DEFINITIONS)
+                    .shows(Shows.OWN)
                     .returns(200, "vips:[Vip] problems:[VipProblem]")
-                    .by((api, request, path) -> api.page(table -> VipJson.changes(VipTable.EMPTY, table))),
+                    .by((api, request, path) -> api.page(request, table -> VipJson.changes(VipTable.EMPTY, table))),
             Route.of("getVipConnections", "GET", NODE, Need.VIEW, "Lists this master's connections to virtual IPs.")
                     .follower(Follower.HERE)
-                    .shows(Shows.NO_DEFINITIONS)
                     .returns(200, "path:text problems:[text] connections:[VipConnections]")
                     .by((api, request, path) -> api.node
                             .get()
@@ -69,9 +69,13 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node, Una
         return node.report().thenApply(report -> HttpResponse.json(200, Json.bytes(report)));
     }
 
-    private CompletionStage<HttpResponse> page(Function<VipTable, JsonNode> writer) {
-        return CompletableFuture.completedStage(
-                json(changes.table().map(shown).map(writer).map(Json::bytes)));
+    private CompletionStage<HttpResponse> page(HttpRequest request, Function<VipTable, JsonNode> writer) {
+        Sight sight = Sight.of(request);
+        return CompletableFuture.completedStage(json(changes.table()
+                .map(shown)
+                .map(table -> sight.isLimited() ? table.ofOwners(sight::sees) : table)
+                .map(writer)
+                .map(Json::bytes)));
     }
 
     private static HttpResponse json(Optional<byte[]> body) {

@@ -79,6 +79,7 @@ import io.slipway.problems.ProblemSources;
 import io.slipway.problems.ProblemsApi;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
+import io.slipway.routing.RoutesApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
 import io.slipway.routing.TrafficReporter;
@@ -167,6 +168,7 @@ public final class Components {
             Wiring.running(NetworkApi.COMPONENT, NetworkWiring::containers),
             Wiring.running(EndpointsApi.COMPONENT, Components::endpoints),
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
+            Wiring.running(RoutesApi.COMPONENT, Components::routes),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
             Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
             Wiring.serving(
@@ -479,6 +481,12 @@ public final class Components {
                 context.shared().scheduler().endpoints(),
                 context.base().process().ids().hex(8));
         return Started.serving(api).withClose(api::close);
+    }
+
+    private static Started routes(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        return Started.serving(
+                new RoutesApi(shared.scheduler().endpoints(), shared.scheduler().proxies(), shared.secrets()::find));
     }
 
     private static Started traffic(Wiring.Context context) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import com.sun.net.httpserver.HttpExchange;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
@@ -11,6 +12,7 @@ import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.jdk.LaunchMechanism;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.web.ServiceLogin;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.edge.haproxy.Balancer;
@@ -22,7 +24,6 @@ import io.slipway.universe.edge.route.Route;
 import io.slipway.universe.edge.tls.Acme;
 import io.slipway.universe.edge.tls.Certificates;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -31,6 +32,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -196,8 +198,8 @@ public final class EdgeProgram {
                 Integer.parseInt(setting("PORT0", "0")),
                 () -> edge.state().serves()
                         ? Optional.empty()
-                        : Optional.of("HAProxy has not started " + edge.state().problems()),
-                Map.of("/status", any -> status().toString()));
+                        : Optional.of("HAProxy has not started " + edge.state().problems()));
+        server.serve("/status", this::serveStatus);
         try (server) {
             while (!haproxy.hasEnded()) {
                 if (edge.state().serves()) {
@@ -209,15 +211,32 @@ public final class EdgeProgram {
         exit("HAProxy has ended");
     }
 
-    private Json status() {
-        try {
-            return StatusPage.of(
-                    setting("HOST", ""),
-                    edge.state().with(reports.problems()),
-                    edge.state().serves() ? haproxy.statistics() : List.of());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** It has the routes of all teams. */
+    private void serveStatus(HttpExchange exchange) throws IOException {
+        String password = setting("EDGE_STATUS_PASSWORD", "");
+        String login = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "");
+        if (password.isEmpty() || ServiceLogin.accepts(password, login)) {
+            HealthServer.send(exchange, 200, status().toString());
+        } else {
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"edge\"");
+            HealthServer.send(
+                    exchange,
+                    401,
+                    Json.object()
+                            .with(
+                                    "message",
+                                    "ask a master at /service/NAME/status, or log in as " + ServiceLogin.USER
+                                            + " with the password in the secret NAME/password")
+                            .toString());
         }
+    }
+
+    private Json status() throws IOException {
+        return StatusPage.of(
+                        setting("HOST", ""),
+                        edge.state().with(reports.problems()),
+                        edge.state().serves() ? haproxy.statistics() : List.of())
+                .with("faults", TrafficReports.faults(edge));
     }
 
     /** @param step returns the milliseconds until its next run */

@@ -1,5 +1,6 @@
 package io.slipway.cli.app;
 
+import io.slipway.cli.edge.ServedRoutes;
 import io.slipway.cli.terminal.State;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -85,6 +86,8 @@ public final class States {
                         + "' rolls back");
             }
         });
+        lines.addAll(ServedRoutes.of(client, new App(found.json()).labels().keySet().stream())
+                .lines(id));
         outage.ifPresent(cause -> lines.add("Critical problem: " + cause));
         return lines;
     }

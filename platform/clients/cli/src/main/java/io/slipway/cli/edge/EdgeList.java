@@ -9,6 +9,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,9 +17,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "Lists routes with their backends, requests and errors, certificates, and what is left out.",
+        description = {
+            "Lists routes with their backends, requests and errors, certificates, and what is left out.",
+            "Without a role for the load balancer, it lists the routes of the apps that you see."
+        },
         footer = {"%nExamples:", "  slipway edge list", "  slipway edge list --name edge-internal --json"})
 final class EdgeList extends ApiCommand {
+    static final String NO_WAY = "none";
+
     @Option(
             names = {"--service", "--name"},
             paramLabel = "NAME",
@@ -41,7 +47,7 @@ final class EdgeList extends ApiCommand {
             return;
         }
         if (status.get("routes").items().isEmpty()) {
-            terminal().line("There are no routes. Give an app the label \"HAPROXY_GROUP\": \"external\".");
+            terminal().line("There are no routes. Give an app a host name, such as 'hosts: [shop.example.com]'.");
         } else {
             print(status.get("routes").items());
             terminal().line("Counted by the instance on " + status.get("host").text("") + " since its last reload.");
@@ -59,31 +65,36 @@ final class EdgeList extends ApiCommand {
         try {
             return client().edgeStatus(name);
         } catch (ClientException e) {
+            Optional<Json> own = e.status() != 403
+                    ? Optional.empty()
+                    : ServedRoutes.of(client()).edges().stream()
+                            .filter(edge -> edge.get("name").text("").equals(name.replaceFirst("^/", "")))
+                            .findFirst();
             if (e.status() == 404) {
                 throw new CommandException(
                         "There is no load balancer '" + name + "'. 'slipway package install edge' installs one.");
             }
-            throw e;
+            return own.orElseThrow(() -> e).with("certificates", Json.array(List.of()));
         }
+    }
+
+    /** The hosts and the port of a route. */
+    static String ways(Json route) {
+        List<String> ways = new ArrayList<>(route.get("hosts").texts());
+        if (route.get("port").number(0) > 0) {
+            ways.add(route.get("mode").text("") + " :" + route.get("port").number(0));
+        }
+        return ways.isEmpty() ? NO_WAY : String.join(", ", ways);
     }
 
     private void print(List<Json> routes) {
         Table table = new Table("SERVICE", "ROUTE", "STATE", "OPEN", "REQUESTS", "ERRORS");
         for (Json route : routes) {
-            List<String> ways = new ArrayList<>(route.get("hosts").texts());
-            if (route.get("port").number(0) > 0) {
-                ways.add(route.get("mode").text("") + " :" + route.get("port").number(0));
-            }
             List<Json> backends = route.get("backends").items();
             long up = backends.stream()
                     .filter(one -> one.get("state").text("").equals("up"))
                     .count();
-            row(
-                    table,
-                    route.get("service").text(""),
-                    ways.isEmpty() ? "none" : String.join(", ", ways),
-                    up + " up",
-                    route);
+            row(table, route.get("service").text(""), ways(route), up + " up", route);
             backends.forEach(one -> row(
                     table,
                     "",

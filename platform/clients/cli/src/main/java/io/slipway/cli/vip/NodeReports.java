@@ -22,7 +22,14 @@ final class NodeReports {
     /** Asks the master and all agents. */
     static NodeReports of(SlipwayClient client) {
         NodeReports all = new NodeReports();
-        all.add("master", client.vips().ofMaster());
+        try {
+            all.add("master", client.vips().ofMaster());
+        } catch (ClientException e) {
+            if (e.status() == 403) { // the reports of nodes have the connections of all teams
+                return all;
+            }
+            throw e;
+        }
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         try {
             client.nodes().list().stream()
@@ -67,6 +74,8 @@ final class NodeReports {
     }
 
     synchronized Vips.Usage of(Vips.Vip vip, Vips.Backend backend) {
-        return sums.getOrDefault(List.of(vip.key(), backend.place()), new Vips.Usage(vip.key(), backend.place(), 0, 0));
+        return sums.getOrDefault(
+                List.of(vip.key(), backend.place()),
+                new Vips.Usage(vip.key(), backend.place(), reports.isEmpty() ? -1 : 0, 0));
     }
 }

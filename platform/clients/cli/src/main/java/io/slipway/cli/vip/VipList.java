@@ -61,10 +61,14 @@ final class VipList extends ApiCommand {
                         backend.place().replaceFirst(":0$", ":*"),
                         backend.state().toLowerCase(Locale.ROOT),
                         usage.open() < 0 ? "?" : Format.number(usage.open()),
-                        Format.number(usage.total()));
+                        nodes.byNode().isEmpty() ? "?" : Format.number(usage.total()));
             }
         }
         table.print(terminal());
+        if (nodes.byNode().isEmpty()) {
+            terminal().line("Connections are only shown to those who see all teams.");
+            return;
+        }
         terminal()
                 .line("Nodes by data path: "
                         + nodes.byNode().values().stream()

@@ -31,6 +31,17 @@ public record VipTable(PersistentMap<String, Vip> vips, List<Problem> problems) 
                 .findFirst();
     }
 
+    /** Only those of some services. */
+    public VipTable ofOwners(Predicate<String> which) {
+        PersistentMap<String, Vip> kept = vips;
+        for (Vip vip : vips.values()) {
+            kept = which.test(vip.owner()) ? kept : kept.without(vip.key());
+        }
+        return new VipTable(
+                kept,
+                problems.stream().filter(problem -> which.test(problem.owner())).toList());
+    }
+
     /** The same with dead backends as unhealthy ones, except where none would be left: the check may be what fails. */
     public VipTable avoiding(BiPredicate<Vip, Backend> dead) {
         return marking(dead, false);

@@ -97,7 +97,8 @@ public final class HealthServer implements AutoCloseable {
         }
     }
 
-    private static void send(HttpExchange exchange, int status, String json) throws IOException {
+    /** Sends a JSON response, and ends the exchange. */
+    public static void send(HttpExchange exchange, int status, String json) throws IOException {
         try (exchange) {
             byte[] bytes = (json + "\n").getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");

@@ -1,0 +1,130 @@
+package io.slipway.routing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.Proxies;
+import io.slipway.http.Headers;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.NetworkTransport;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.runtime.web.ServiceLogin;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What load balancers serve, as far as the caller may see it. Their own pages have the routes of all teams. */
+public final class RoutesApi implements HttpHandler {
+    private static final String PATH = "/net/v1/routes";
+
+    private static final Routes<RoutesApi> ROUTES = Routes.of(Route.of(
+                    "listEdgeRoutes", "GET", PATH, Need.VIEW, "Lists the routes of each instance of edge, with errors.")
+            .shows(Shows.OWN)
+            .returns(200, "edges:[object]")
+            .by((api, request, path) -> api.list(Sight.of(request))));
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("routes", PATH).serves(ROUTES);
+
+    private static final Duration WAIT = Duration.ofSeconds(5);
+
+    private final Router router = ROUTES.router(this);
+    private final NetworkTransport tasks = new NetworkTransport(URI.create("http://127.0.0.1"), WAIT, WAIT);
+    private final EndpointFeed feed;
+    private final Proxies proxies;
+    private final Function<String, Optional<String>> secrets;
+
+    /** @param secrets the value of a secret */
+    public RoutesApi(EndpointFeed feed, Proxies proxies, Function<String, Optional<String>> secrets) {
+        this.proxies = proxies;
+        this.feed = feed;
+        this.secrets = secrets;
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        return router.handle(request).thenApply(response -> response);
+    }
+
+    /** Only the apps that may report as load balancers are asked. An instance that does not answer is left out. */
+    private CompletionStage<HttpResponse> list(Sight sight) {
+        List<CompletableFuture<Optional<JsonNode>>> pages = new ArrayList<>();
+        Set<String> reporting =
+                proxies.balancers().stream().map(Proxies.About::task).collect(Collectors.toSet());
+        feed.apps().values().stream()
+                .filter(app -> app.app().labels().containsKey("DCOS_PACKAGE_NAME"))
+                .flatMap(app -> ServiceLabels.of(app.app().labels()).stream()
+                        .flatMap(labels -> ServiceRoute.all(labels.name(), app).stream()))
+                .forEach(edge -> edge.backends().stream()
+                        .filter(instance -> reporting.contains(instance.task()))
+                        .forEach(instance -> pages.add(ask(edge, instance, sight))));
+        return CompletableFuture.allOf(pages.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> {
+                    ObjectNode json = Json.object();
+                    json.putArray("edges")
+                            .addAll(pages.stream()
+                                    .flatMap(page -> page.join().stream())
+                                    .toList());
+                    return HttpResponse.json(200, Json.bytes(json));
+                });
+    }
+
+    private CompletableFuture<Optional<JsonNode>> ask(ServiceRoute edge, ServiceRoute.Backend instance, Sight sight) {
+        Headers login = Optional.of(edge.password())
+                .filter(path -> !path.isEmpty())
+                .flatMap(secrets)
+                .map(password -> Headers.of("Authorization", ServiceLogin.header(password)))
+                .orElse(Headers.NONE);
+        return tasks.to(instance.address())
+                .send(HttpRequest.get("/status").withHeaders(login))
+                .thenApply(response -> Optional.of(response)
+                        .filter(any -> response.status() == 200)
+                        .map(any -> within(
+                                sight,
+                                Json.parse(response.body()),
+                                edge.labels().name())))
+                .exceptionally(failure -> Optional.empty());
+    }
+
+    /** Certificates are left out, because one can have the hosts of several teams. */
+    static JsonNode within(Sight sight, JsonNode page, String name) {
+        ObjectNode own = Json.object()
+                .put("name", name)
+                .put("host", page.path("host").asText())
+                .put("serves", page.path("serves").asBoolean());
+        ArrayNode routes = own.putArray("routes");
+        // The name of a deployment group ends with its path.
+        page.path("routes")
+                .valueStream()
+                .filter(route -> sight.sees(route.path("service").asText().replaceFirst("^the .* ", "")))
+                .forEach(routes::add);
+        ArrayNode faults = own.putArray("faults");
+        ArrayNode problems = own.putArray("problems");
+        for (JsonNode fault : page.path("faults")) {
+            String app = fault.path("app").asText();
+            if (!app.isEmpty() && sight.sees(app)) {
+                faults.add(fault);
+                problems.add(fault.path("reason"));
+            }
+        }
+        return own;
+    }
+}
