@@ -33,7 +33,9 @@ record NamedVolumeRules(RunSpec spec, boolean isJob, List<ValidationFailure.Viol
                     at + "/named/shared",
                     (isJob ? "runs of a job" : "several instances") + " would write to '"
                             + mount.volume().name()
-                            + "' beside others; set shared to true if the program allows that, or mount it read-only");
+                            + "' beside others; set shared to true if the program allows that (in the short"
+                            + " form NAME:PATH:shared"
+                            + (isJob ? "" : ", under Compose deploy.replicas") + "), or mount it read-only");
         }
     }
 

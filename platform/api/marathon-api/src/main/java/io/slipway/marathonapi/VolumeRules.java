@@ -180,10 +180,12 @@ final class VolumeRules {
                 ? List.of()
                 : List.of(new Violation(
                         path,
-                        "Services with persistent volumes configured may not change their volumes, except for"
-                                + " their size, or by adding or dropping some. Remove"
-                                + " the service without wiping it, and create it"
-                                + " again: volumes with the same path keep their data."));
+                        "Services with persistent volumes configured may not change their volumes so"
+                                + " that data stays behind."
+                                + " To move it to another path, give it a name with 'slipway volume"
+                                + " rename', and mount that."
+                                + " To go on without it, remove the service without --wipe, and create"
+                                + " it again: its data is kept."));
     }
 
     private static List<Volume.Persistent> withoutSizes(RunSpec app) {

@@ -169,8 +169,11 @@ final class Matcher {
             }
             String words = offered.isEmpty()
                     ? "has no free CPUs or memory for role " + wanted
-                    : "has no free resources for role " + wanted + ", only for " + offered
-                            + "; check the app's acceptedResourceRoles";
+                    : wanted.equals("slave_public")
+                            ? "is not a public agent, which it asks for; add one, or let it run on the others"
+                                    + " (for a package, with service.public=false)"
+                            : "has no free resources for role " + wanted + ", only for " + offered
+                                    + "; check the app's acceptedResourceRoles";
             return rejection(RejectReason.UnfulfilledRole, "role", wanted, offered, 0, words);
         });
     }

@@ -248,7 +248,7 @@ class CliTest {
         CommandRun run = CommandRun.of(door, "app", "add", "-f", file.toString());
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("""
-            slipway: Object is not valid
+            slipway: the request has 3 errors:
               FILE: /upgradeStrategy/minimumHealthCapacity: is greater than 1
               FILE:1: /id: a
               FILE:1: /id: b

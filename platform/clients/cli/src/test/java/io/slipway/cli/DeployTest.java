@@ -345,7 +345,7 @@ class DeployTest {
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.err())
                 .startsWith("slipway: warning: " + file + ": /cpus is given twice in line 2; the last one counts.\n")
-                .endsWith("nothing was changed: Invalid JSON\n  " + file
+                .endsWith("nothing was changed: the request has 1 error:\n  " + file
                         + ":3: /mem: got \"1GB\", expected a number, in MiB: write 1024\n");
 
         CommandRun broken = deploy(Map.of(), "-f", definition("{\"id\": \"/a\",\n}"));

@@ -21,6 +21,10 @@ class SubmissionCheckTest {
                     200,
                     "{\"app\":{\"id\":\"/shop/web\",\"mem\":128.0,\"labels\":{\"HAPROXY_0_VHOST\":\"a\",\"HAPROXY_0_GROUP\":\"external\"}}}")
             .on("GET /v2/apps/old", 200, "{\"app\":{\"id\":\"/old\",\"cmd\":\"serve\"}}")
+            .on(
+                    "GET /v2/apps/shop/db",
+                    200,
+                    "{\"app\":{\"id\":\"/shop/db\",\"env\":{\"TOKEN\":{\"secret\":\"a\"}},\"healthChecks\":[{\"intervalSeconds\":30}]}}")
             .on("GET /v2/groups/shop", 200, "{\"id\":\"/shop\"}")
             .on("GET /v1/jobs/report", 200, "{\"id\":\"report\",\"schedules\":[{\"id\":\"n\",\"cron\":\"0 3 * * *\"}]}")
             .on("GET /secrets/v1/secret/default/shop/db", 200, "{\"secrets\":[]}")
@@ -45,11 +49,16 @@ class SubmissionCheckTest {
             app update /shop/web | {image: b, mem: 1Gi}                                       | use 'slipway deploy -f'
             app update /shop/web | {hosts: a, labels: {a: b}}                                 | /shop/web would lose
             deploy               | {id: /shop/web, cmd: serve, hosts: a, tls: always}         | /shop/web would lose
-            deploy               | {id: old, cmd: serve, hosts: [db1]}                        | would publish /old
-            deploy               | {id: /, apps: [{id: old, cmd: serve, image: b}]}           | move /old into a container
-            deploy               | {id: old, container: {docker: {image: b}}, port: 80}       | change the network
-            job update report    | {run: {cmd: echo, image: b}}                               | into a container
-            deploy               | {id: old, container: {docker: {image: b}}, image: c}       | contradicts
+            deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, TOKEN: {fromSecret: a}} | /shop/db would lose
+        deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, variables: {TOKEN: b}} | /shop/db would lose
+        deploy               | {id: /shop/db, cmd: serve, health: /, interval: 30}         | /shop/db would lose
+        group update /shop   | {apps: [{id: db, cmd: serve, mem: 1Gi, TOKEN: a}]}          | /shop/db would lose
+        deploy               | {id: new, image: b, volume: data}                           | would end with each task
+        deploy               | {id: new, image: b, binds: ['data:/data']}                  | would end with each task
+        job add              | {id: new, run: {image: b}, volumes: ['data:/data']}         | would end with each task
+        deploy               | {id: new, containers: [{name: a, image: b, volumes: [a]}]}  | 'volumeMounts'
+        deploy               | {id: new, image: b, volumes: ['./data:/data']}              | needs the long form
+        deploy               | {id: new, image: b, volumes: ['data:/data:z']}              | expected ro, shared
             deploy               | {id: old, image: b, health: ok}                            | expected a path
             deploy               | {id: old, cmd: serve, mem: 1Gi, tls: true}                 | needs hosts
             deploy               | {id: old, image: b, release: {steps: [10]}}                | need the strategy
@@ -70,6 +79,11 @@ class SubmissionCheckTest {
     @CsvSource(delimiter = '|', textBlock = """
             cmd: serve                                     | image: {name: b}
             cmd: serve                                     | health: ok
+        cmd: serve                                     | hosts: [db1]
+        cmd: serve                                     | image: b
+        cmd: serve                                     | volumes: [{containerPath: a}]
+        container: {docker: {image: b}}                | port: 80
+        container: {docker: {image: b}}                | image: c
             cmd: serve                                     | tls: true
             cmd: serve                                     | hosts: a, tls: always
             cmd: serve                                     | image: b, hosts: a
@@ -102,7 +116,7 @@ class SubmissionCheckTest {
     void hostsApplyToANewAppWithAWarningAndQuietlyWhereTheyAreClearlyMeant(
             String command, String fields, boolean warns) {
         door.on("GET /v2/apps", 200, "{\"apps\":[]}");
-        CommandRun run = run(command, "{cmd: serve, hosts: b, " + fields + "}");
+        CommandRun run = run(command, "{cmd: serve $PORT0, hosts: b, " + fields + "}");
 
         assertThat(door.bodies(RELEASES))
                 .as(run.err())
@@ -110,6 +124,38 @@ class SubmissionCheckTest {
                 .asString()
                 .contains("\"HAPROXY_0_VHOST\":\"b\"");
         assertThat(run.err().contains("will publish")).isEqualTo(warns);
+    }
+
+    @Test
+    void aNewWorkerIsNotPublishedByAStrayField() {
+        assertThat(run("deploy", "{id: new, cmd: exec sleep 99, hosts: [admin]}")
+                        .err())
+                .contains("nothing shows that it listens");
+        assertThat(door.bodies(RELEASES)).singleElement().asString().doesNotContain("admin");
+    }
+
+    @Test
+    void anUnknownFieldThatCostsNothingIsNamedOnceWithItsLine() {
+        CommandRun run = run("deploy", "id: /shop/db\ncmd: serve\nmem: 1Gi\nreplicas: 2");
+
+        assertThat(run.err())
+                .containsOnlyOnce("replicas")
+                .contains("standard input:5: /replicas: unknown field; did you mean 'instances'?", "it has arrived");
+    }
+
+    @Test
+    void theFileOrAnOptionChoosesWhatANewCommitDoes() {
+        run("deploy", APP);
+        run("deploy --strict", APP + "release: {onNewCommit: keep}");
+        run("deploy --on-new-commit replace", APP + "release: {onNewCommit: keep}");
+
+        assertThat(door.asked)
+                .filteredOn(request -> request.method().equals("POST"))
+                .map(request -> request.query().written())
+                .containsExactly(
+                        "?force=false",
+                        "?force=false&onNewCommit=keep&strict=true",
+                        "?force=false&onNewCommit=replace");
     }
 
     @Test

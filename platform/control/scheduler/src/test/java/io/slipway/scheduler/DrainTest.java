@@ -105,8 +105,8 @@ class DrainTest {
         cluster.advance(Duration.ofSeconds(5));
         assertThat(reasons())
                 .hasSize(3)
-                .endsWith("agent edge1 and 1 more are public: reserved for apps with slave_public in"
-                        + " acceptedResourceRoles");
+                .endsWith(
+                        "agent edge1 and 1 more are public: reserved for apps that ask for a public agent, such as edge");
         cluster.put("/open", "{'cmd':'sleep 100','cpus':3,'mem':32,'acceptedResourceRoles':['*','slave_public']}");
         cluster.advance(Duration.ofSeconds(5));
         assertThat(cluster.snapshot().queue())

@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
@@ -30,9 +31,15 @@ import java.util.regex.Pattern;
  *
  * @param json the object
  * @param places file and line for the path of a value, for error messages
+ * @param names converts the path of a value to its path in the file; empty if the file has no such paths
  */
-public record Definition(Json json, Function<String, String> places) {
+public record Definition(Json json, Function<String, String> places, UnaryOperator<String> names) {
     private static final Pattern YAML_START = Pattern.compile("---.*|%YAML .*|\\w[\\w.-]*:(\\s.*)?");
+
+    /** As it is written. */
+    public Definition(Json json, Function<String, String> places) {
+        this(json, places, UnaryOperator.identity());
+    }
 
     /** Reads a text. @throws CommandException (usage) if it cannot be read or is not text */
     public static SourceText text(Context context, String file) {
@@ -60,7 +67,7 @@ public record Definition(Json json, Function<String, String> places) {
 
     /** Its translation, whose values keep the lines of this file. */
     public Definition as(TranslatedDefinition translated) {
-        return new Definition(translated.json(), path -> places.apply(translated.origin(path)));
+        return new Definition(translated.json(), path -> places.apply(translated.origin(path)), translated::origin);
     }
 
     /** Reads the options of a package, whose fields have other types than those of workloads. */
@@ -150,10 +157,11 @@ public record Definition(Json json, Function<String, String> places) {
      * @param origin converts the path of a field in the request to its path in the file
      */
     public String refusal(ClientException refusal, UnaryOperator<String> origin) {
-        StringBuilder text = new StringBuilder(String.valueOf(refusal.getMessage()));
+        StringBuilder text = new StringBuilder(ErrorMessages.heading(refusal));
         for (ClientException.Detail detail : refusal.details()) {
             String path = origin.apply(detail.path());
-            String place = path.equals("/") ? "" : path + ": ";
+            String name = names.apply(path);
+            String place = name.matches("/?") ? "" : name + ": ";
             for (String error : detail.errors()) {
                 text.append("\n  ").append(places.apply(path) + ": " + place + error);
             }

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.ClusterCheck;
 import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.Kind;
+import io.slipway.cli.definition.LostFields;
 import io.slipway.cli.definition.Member;
 import io.slipway.cli.definition.Misspellings;
 import io.slipway.cli.definition.StrayFields;
@@ -23,8 +24,8 @@ import java.util.stream.Collectors;
 
 /**
  * Turns a file into what a command sends, or refuses it with exit code 2. Without {@code strict} it refuses only a
- * mistake that would drop a value, and short fields that can be neither applied nor ignored as {@link StrayFields}.
- * The cluster warns of the rest.
+ * mistake that would drop a value or a volume, and short fields that can be neither applied nor ignored as {@link
+ * StrayFields}. The cluster warns of the rest.
  */
 public record SubmissionCheck(Context context, SlipwayClient client, boolean strict) {
     /** For something new. */
@@ -32,9 +33,15 @@ public record SubmissionCheck(Context context, SlipwayClient client, boolean str
         return withoutRelease(file, checked(file, kind, member -> Json.MISSING, false));
     }
 
-    /** For {@code deploy}. */
+    /** For {@code deploy}. It names all unknown fields with their lines. */
     public TranslatedDefinition releasing(Definition file) {
-        return checked(file, Kind.of(file.json()), running(), false);
+        TranslatedDefinition translated = checked(file, Kind.of(file.json()), running(), false);
+        translated.faults().stream()
+                .filter(fault -> fault.isUnknown() && !meansShortField(fault))
+                .forEach(fault -> context.terminal()
+                        .note("slipway: warning: "
+                                + file.places().apply(fault.path().toString()) + ": " + fault.inWords()));
+        return translated;
     }
 
     /** For an update of what has this id. That of an app replaces only the fields that the file has. */
@@ -49,7 +56,7 @@ public record SubmissionCheck(Context context, SlipwayClient client, boolean str
                     + ": the short form is for whole definitions; use 'slipway deploy -f'.");
         }
         Definition sent = withoutRelease(file, translated);
-        return new Definition(sent.json().with("id", file.json().get("id")), sent.places());
+        return new Definition(sent.json().with("id", file.json().get("id")), sent.places(), sent.names());
     }
 
     /** Asks the cluster once for each member. */
@@ -67,7 +74,11 @@ public record SubmissionCheck(Context context, SlipwayClient client, boolean str
         TranslatedDefinition translated = verdict.definition();
         Function<Fault, String> placed =
                 fault -> file.places().apply(translated.origin(fault.path().toString())) + ": " + fault.inWords();
-        List<Fault> dropping = Misspellings.dropping(translated, running, partial);
+        List<Fault> dropping = new ArrayList<>(Misspellings.dropping(translated, running, partial));
+        LostFields.of(translated, running).stream()
+                .filter(fault -> !partial
+                        && dropping.stream().noneMatch(one -> one.path().equals(fault.path())))
+                .forEach(dropping::add);
         List<Fault> faults = new ArrayList<>(dropping);
         faults.addAll(verdict.errors());
         if (strict || !translated.isTranslated()) {

@@ -12,6 +12,7 @@ import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.GroupVolumes;
+import io.slipway.compose.group.HostNames;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ record ClusterFacts(
         List<App> present,
         List<String> jobs,
         Optional<Target.Edge> edge,
+        List<String> hostOption,
         Optional<String> registry,
         List<Node> nodes,
         GroupVolumes volumes,
@@ -57,6 +59,7 @@ record ClusterFacts(
                 List.of(),
                 List.of(),
                 Optional.of(edge(Json.object(), options.hosts())),
+                options.hosts(),
                 Optional.empty(),
                 List.of(),
                 GroupVolumes.NONE,
@@ -88,6 +91,7 @@ record ClusterFacts(
                         .toList(),
                 installed(client, packages, "edge")
                         .map(app -> edge(app.json().get("env"), hosts(options, present, app))),
+                options.hosts(),
                 installed(client, packages, "registry")
                         .flatMap(app -> app.tasks().stream()
                                 .filter(task -> !task.ports().isEmpty())
@@ -169,6 +173,7 @@ record ClusterFacts(
         return !options.hosts().isEmpty()
                 ? options.hosts()
                 : present.stream()
+                        .filter(app -> !app.labels().containsKey(HostNames.LABEL))
                         .flatMap(app -> app.labels().entrySet().stream()
                                 .filter(label -> label.getKey().matches("HAPROXY_[0-9]+_VHOST"))
                                 .filter(label -> "0"

@@ -1,5 +1,8 @@
 package io.slipway.cli.compose;
 
+import io.slipway.cli.definition.Fault;
+import io.slipway.cli.definition.Kind;
+import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.client.App;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
@@ -15,6 +18,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -120,6 +124,20 @@ record ClusterTarget(
     @Override
     public Optional<Edge> edge() {
         return facts.edge();
+    }
+
+    @Override
+    public List<String> hostOption() {
+        return facts.hostOption();
+    }
+
+    @Override
+    public Json longForm(Json app, BiConsumer<String, String> faults) {
+        TranslatedDefinition translated = TranslatedDefinition.of(app, Kind.APP);
+        translated.faults().stream()
+                .filter(Fault::preventsTranslation)
+                .forEach(fault -> faults.accept(fault.path().steps().get(0).toString(), "x-slipway" + fault.inWords()));
+        return translated.json();
     }
 
     @Override

@@ -131,6 +131,13 @@ public final class ComposeDeployment {
         return List.copyOf(translation.orphans());
     }
 
+    /** The same with their definitions. */
+    public List<App> absent() {
+        return facts.present().stream()
+                .filter(app -> orphans().contains(app.id()))
+                .toList();
+    }
+
     private ImageFacts unbuilt(Build build, Optional<String> registry) {
         builds.add(build);
         if (registry.isEmpty() && !facts.local()) {
@@ -153,6 +160,9 @@ public final class ComposeDeployment {
         }
         Map<String, String> owners = facts.local() ? ownersAtLoopback() : ownersInCluster();
         for (PublishedPort port : planned.published()) {
+            if (facts.local() && port.isAtEdge()) {
+                continue;
+            }
             Optional<String> owner = Optional.ofNullable(
                     owners.get((facts.local() || port.isAtNode() ? port.address() : String.valueOf(port.port())) + "/"
                             + port.protocol()));
@@ -202,7 +212,8 @@ public final class ComposeDeployment {
     public Definition definition() {
         return new Definition(
                 folder.labelled(translation.group()),
-                path -> translation.place(path).toString());
+                path -> translation.place(path).toString(),
+                path -> "");
     }
 
     /** Adds the lines of the files to the refusal of a policy. */

@@ -38,7 +38,7 @@ public final class ComposeOptions {
     @Option(
             names = "--host",
             paramLabel = "NAME",
-            description = "Compose: host name at edge for the published port 80. Default: edge's nodes. Repeatable.")
+            description = "Compose: host name at edge for the published port 80, or the only one for HTTP. Repeatable.")
     private List<String> hosts = List.of();
 
     @Option(

@@ -81,7 +81,7 @@ public final class ImportCommand extends ApiCommand {
         Translation translation =
                 translate(project, ClusterFacts.assumed(project, usual, false), notes, new LinkedHashSet<>());
         return new Definition(
-                translation.group(), path -> translation.place(path).toString());
+                translation.group(), path -> translation.place(path).toString(), path -> "");
     }
 
     /** @param needs gets the images and secrets that a deployment would create */

@@ -1,6 +1,7 @@
 package io.slipway.cli.compose;
 
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.edge.ServedRoutes;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
@@ -24,6 +25,9 @@ record PortReport(Context context, SlipwayClient client, ClusterFacts facts, Tra
                             + "because no instance of edge is running and healthy.");
         }
         Map<String, List<Task>> tasks = new HashMap<>();
+        ServedRoutes routes = translation.published().stream().noneMatch(PublishedPort::isAtEdge)
+                ? new ServedRoutes(List.of())
+                : ServedRoutes.of(client);
         for (PublishedPort port : translation.published()) {
             String subject = "Port " + port.containerPort() + "/" + port.protocol() + " of " + port.app() + " is at ";
             if (port.isAtNode()) {
@@ -32,6 +36,11 @@ record PortReport(Context context, SlipwayClient client, ClusterFacts facts, Tra
                         .collect(Collectors.joining(", "));
                 out.accept(subject + (at.isEmpty() ? "port " + port.port() + " of its node" : at)
                         + ", and moves with its task.");
+            } else if (port.isAtEdge() && routes.lacks(port.app(), isShared(port) ? port.host() : "", port.port())) {
+                context.terminal()
+                        .note("slipway: warning: " + port.place() + ": edge does not serve " + port.address()
+                                + ", so port " + port.containerPort() + " of " + port.app()
+                                + " is not published; 'slipway app status " + port.app() + "' says why.");
             } else if (!edgeIsDown) {
                 out.accept(subject + port.address() + ".");
             }
@@ -39,7 +48,7 @@ record PortReport(Context context, SlipwayClient client, ClusterFacts facts, Tra
         if (!facts.local()
                 && facts.allPorts()
                 && facts.confined()
-                && !translation.published().isEmpty()) {
+                && translation.published().stream().anyMatch(port -> !isShared(port))) {
             context.terminal()
                     .note("Published ports are open to other teams too."
                             + " The services of this file reach each other without 'ports'.");
@@ -47,6 +56,14 @@ record PortReport(Context context, SlipwayClient client, ClusterFacts facts, Tra
         if (!facts.local()) {
             printUnpublished(tasks);
         }
+    }
+
+    /** Whether it is edge's port for HTTP or HTTPS, at which the host decides. */
+    private boolean isShared(PublishedPort port) {
+        return port.isAtEdge()
+                && facts.edge()
+                        .filter(edge -> port.port() == edge.httpPort() || port.port() == edge.httpsPort())
+                        .isPresent();
     }
 
     private void printUnpublished(Map<String, List<Task>> tasks) {

@@ -3,6 +3,7 @@ package io.slipway.cli.connection;
 import io.slipway.backups.file.BackupException;
 import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.pem.Expiry;
@@ -50,6 +51,17 @@ public final class ErrorMessages {
             case MALFORMED -> failure.getMessage() + ".\nIs " + url + " the address of a cluster?";
             case REFUSED -> refused(failure, url);
         };
+    }
+
+    /** What stands above the details of a refusal. Marathon's words for these say nothing about the user's input. */
+    public static String heading(ClientException refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        long errors = refusal.details().stream()
+                .mapToLong(detail -> detail.errors().size())
+                .sum();
+        return errors > 0 && message.matches("Object is not valid|Invalid JSON")
+                ? "the request has " + Format.count(errors, "error") + ":"
+                : message;
     }
 
     /** Whether one of the URLs is on this machine. */
@@ -100,13 +112,12 @@ public final class ErrorMessages {
         List<Json> packageLocks =
                 failure.body().at("data", "marathonError", "deployments").items();
         boolean locked = !locks.isEmpty() || !packageLocks.isEmpty();
-        StringBuilder text = new StringBuilder(
-                locked ? firstSentence(failure).replaceFirst("[.]$", "") + "." : String.valueOf(failure.getMessage()));
+        StringBuilder text =
+                new StringBuilder(locked ? firstSentence(failure).replaceFirst("[.]$", "") + "." : heading(failure));
         for (ClientException.Detail detail : failure.details()) {
             for (String error : detail.errors()) {
                 text.append("\n  ")
-                        .append(detail.path())
-                        .append(detail.path().isEmpty() ? "" : ": ")
+                        .append(detail.path().matches("/?") ? "" : detail.path() + ": ")
                         .append(error);
             }
         }

@@ -1,6 +1,7 @@
 package io.slipway.cli.definition;
 
 import io.slipway.client.json.Json;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,22 @@ final class Draft {
                 && faults.stream().noneMatch(fault -> fault.path().isWithin(origin))) {
             faults.add(new Fault(origin, Fault.Type.CONTRADICTORY, "contradicts " + path + "; remove one of them"));
         }
+    }
+
+    /** Adds an item to a list, which may have others in the long form. */
+    void append(FieldPath list, Json item, FieldPath origin) {
+        if (!isBelowFault(list) && !isFaulty(list)) {
+            List<Json> items = new ArrayList<>(get(list).items());
+            origins.put(list.below(items.size()), origin);
+            items.add(item);
+            document = list.set(document, Json.array(items));
+        }
+    }
+
+    /** Puts the long form of a value in its place. */
+    void replace(FieldPath path, Json value) {
+        document = path.set(document, value);
+        origins.put(path, path);
     }
 
     /** Adds a default of the short form, unless the long form has a value. */

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param nearest the name that was probably meant
  */
 public record Fault(FieldPath path, Type type, String text, Optional<String> nearest) {
+    static final String UNKNOWN = "unknown field";
+
     /** What follows from a mistake. */
     public enum Type {
         /** The cluster accepts the definition, but does not do what this part seems to say. */
@@ -33,7 +35,13 @@ public record Fault(FieldPath path, Type type, String text, Optional<String> nea
         return new Fault(labels.below(mistake.label()), Type.INEFFECTIVE, mistake.text(), mistake.nearest());
     }
 
-    boolean preventsTranslation() {
+    /** Whether it is about a field that does not exist. */
+    public boolean isUnknown() {
+        return text.startsWith(UNKNOWN);
+    }
+
+    /** Whether nothing can be sent because of it. */
+    public boolean preventsTranslation() {
         return type == Type.UNTRANSLATABLE || type == Type.CONTRADICTORY;
     }
 

@@ -35,7 +35,13 @@ final class FieldCheck {
             "hostnames",
             "hosts",
             "domains",
-            "hosts");
+            "hosts",
+            "healthcheck",
+            "health",
+            "environment",
+            "env",
+            "volumes",
+            "volumeMounts");
 
     private static final Set<String> PORTS = Set.of("Port", "PortMapping", "Endpoint");
     private static final Set<String> WORKLOADS = Set.of("App", "Pod", "Job");
@@ -98,7 +104,7 @@ final class FieldCheck {
                 faults.add(new Fault(
                         path.below(name),
                         isShort ? Fault.Type.UNTRANSLATABLE : Fault.Type.INEFFECTIVE,
-                        "unknown field" + hint,
+                        Fault.UNKNOWN + hint,
                         nearest));
                 return value;
             }
@@ -179,7 +185,7 @@ final class FieldCheck {
         return form instanceof Shape.ListOf ? value.isArray() : value.isObject();
     }
 
-    private static Optional<Json> quantity(Json value, Shape.Plain plain) {
+    static Optional<Json> quantity(Json value, Shape.Plain plain) {
         Matcher parts = QUANTITY.matcher(value.text(""));
         return Optional.ofNullable(parts.matches() ? plain.units().get(parts.group(2)) : null)
                 .map(factor -> new BigDecimal(parts.group(1))

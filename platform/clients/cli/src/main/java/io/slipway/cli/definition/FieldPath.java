@@ -27,7 +27,7 @@ public record FieldPath(List<Object> steps) {
     }
 
     /** The last step. */
-    String name() {
+    public String name() {
         return steps.get(steps.size() - 1).toString();
     }
 

@@ -62,6 +62,7 @@ record ShortForm(Draft draft, Member member) {
             refuseBeside(at("image"), at("ucr"));
             draft.put(at("docker", "image"), draft.take(at("image")), at("image"));
             secrets(at("env"));
+            ShortVolume.translate(draft, member);
             return;
         }
         if (member.kind() == Kind.POD) {
@@ -79,6 +80,7 @@ record ShortForm(Draft draft, Member member) {
             health();
             secrets(at("env"));
         }
+        ShortVolume.translate(draft, member);
         hosts();
         draft.take(at("backup"))
                 .fields()
@@ -101,6 +103,9 @@ record ShortForm(Draft draft, Member member) {
                 Stream.of(container, container.get("docker"))
                         .flatMap(one -> one.get("portMappings").items().stream())
                         .anyMatch(port -> port.get("containerPort").number(0) != 0);
+            case "volumes" ->
+                container.get("volumes").items().stream()
+                        .anyMatch(volume -> volume.get("named").isObject());
             case "health" -> !definition.get("healthChecks").items().isEmpty();
             case "hosts" ->
                 !labels.get("HAPROXY_0_VHOST").isMissing()

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,8 +23,19 @@ import java.util.stream.Stream;
  */
 public record StrayFields(TranslatedDefinition file, TranslatedDefinition without, boolean partial) {
     /** The effects that a running workload must not get by accident. */
-    private static final Map<String, String> DRASTIC =
-            Map.of("hosts", "publish %s", "image", "move %s into a container", "port", "change the network of %s");
+    private static final Map<String, String> DRASTIC = Map.of(
+            "hosts",
+            "publish %s",
+            "image",
+            "move %s into a container",
+            "port",
+            "change the network of %s",
+            "volumes",
+            "mount a new volume in %s");
+
+    private static final Pattern SIGNS_OF_A_SERVER =
+            Pattern.compile("PORT|\"(health|healthChecks|readinessChecks|ports?|portDefinitions"
+                    + "|image|docker|fetch|uris|files|containers)\":");
 
     /** What to send, unless there are errors. */
     public record Verdict(TranslatedDefinition definition, List<Fault> warnings, List<Fault> errors) {}
@@ -86,10 +98,26 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
      * @param running the present definition, or a missing value
      */
     public Verdict judge(Function<Member, Json> running) {
-        if (file.faults().stream().anyMatch(fault -> fault.type() == Fault.Type.CONTRADICTORY)) {
-            return new Verdict(file, List.of(), List.of());
+        if (partial || !file.isTranslated()) {
+            return ignored(
+                    running,
+                    partial
+                            ? "the short form is for whole definitions; use 'slipway deploy -f'"
+                            : "the short form of this file has a mistake");
         }
-        return file.isTranslated() && !partial ? applied(running) : ignored(running);
+        Verdict applied = applied(running);
+        if (applied.errors().isEmpty()) {
+            return applied;
+        }
+        // Where other short fields are in effect, neither reading is safe.
+        Verdict ignored = ignored(running, "Slipway 0.2.0 ignored the short form; --strict applies it");
+        return ignored.errors().isEmpty()
+                ? new Verdict(
+                        without,
+                        Stream.concat(applied.errors().stream(), ignored.warnings().stream())
+                                .toList(),
+                        List.of())
+                : applied;
     }
 
     private Verdict applied(Function<Member, Json> running) {
@@ -97,7 +125,8 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
         List<Fault> errors = new ArrayList<>();
         for (Member member : file.members()) {
             for (FieldPath field : fields(file, member)) {
-                if (!file.origins().containsValue(field) || ShortForm.isSet(field.name(), running.apply(member))) {
+                if (file.origins().values().stream().noneMatch(origin -> origin.isWithin(field))
+                        || ShortForm.isSet(field.name(), running.apply(member))) {
                     continue;
                 }
                 String effect =
@@ -107,6 +136,14 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
                             field,
                             "would " + effect + ", but Slipway 0.2.0 ignored this field;"
                                     + " remove it, or confirm it once with --strict"));
+                } else if (field.name().equals("hosts")
+                        && !SIGNS_OF_A_SERVER
+                                .matcher(member.path().in(file.written()).toString())
+                                .find()) {
+                    errors.add(fault(
+                            field,
+                            "would " + effect + ", but nothing shows that it listens at $PORT0;"
+                                    + " add 'health', or confirm it once with --strict"));
                 } else {
                     warnings.add(fault(field, "will " + effect + "; Slipway 0.2.0 ignored this field"));
                 }
@@ -115,10 +152,7 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
         return new Verdict(file, warnings, errors);
     }
 
-    private Verdict ignored(Function<Member, Json> running) {
-        String reason = partial
-                ? "the short form is for whole definitions; use 'slipway deploy -f'"
-                : "the short form of this file has a mistake";
+    private Verdict ignored(Function<Member, Json> running, String reason) {
         List<Fault> mistakes =
                 file.faults().stream().filter(Fault::preventsTranslation).toList();
         List<Fault> losses = file.members().stream()

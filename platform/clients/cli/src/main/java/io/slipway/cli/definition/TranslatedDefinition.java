@@ -64,6 +64,14 @@ public record TranslatedDefinition(
         return faults.stream().noneMatch(Fault::preventsTranslation);
     }
 
+    /** Whether the file has short fields or units, which files for Marathon and Slipway 0.2.0 do not. */
+    boolean isShort() {
+        return !origins.isEmpty()
+                || !release.isMissing()
+                || json.fields().entrySet().stream()
+                        .anyMatch(field -> !field.getValue().equals(written.get(field.getKey())));
+    }
+
     /** Converts a path in {@link #json} to that in the file. */
     public String origin(String path) {
         return origins.entrySet().stream()

@@ -69,6 +69,10 @@ final class Draft {
         }
     }
 
+    void replace(Json whole) {
+        json = whole;
+    }
+
     void want(WantedVolume volume) {
         wanted.add(volume);
     }

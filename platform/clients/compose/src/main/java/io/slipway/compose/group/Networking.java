@@ -14,11 +14,17 @@ import java.util.stream.Stream;
 
 /** Translates how a service is reached: by its names within the group, and at its published ports from outside. */
 record Networking(
-        Service service, Draft draft, Target target, Notes notes, PortNeeds needs, List<PublishedPort> published) {
+        Service service,
+        Draft draft,
+        Target target,
+        Notes notes,
+        PortNeeds needs,
+        List<PublishedPort> published,
+        Optional<HostNames> names) {
     static final String FIELDS = "ports expose networks network_mode links container_name";
 
     static final String MAPPINGS = "container/portMappings";
-    private static final String LOOPBACK = "127.0.0.1";
+    static final String LOOPBACK = "127.0.0.1";
     /** Each one takes a port of the agent, which has a thousand. */
     private static final int PORTS_MAX = 200;
 
@@ -134,7 +140,7 @@ record Networking(
                             + "', or run 'slipway network share " + service.id() + " --with OUTSIDE --port " + inside
                             + "'");
         }
-        if (outside == 0 || isPublishedTwice(port, outside)) {
+        if (outside == 0 || isReplacedByHost(inside, outside, protocol) || isPublishedTwice(port, outside)) {
             draft.add(MAPPINGS, mapping, port);
         } else if (target.isLocal()) {
             draft.add(MAPPINGS, atLoopback(port, inside, outside, mapping), port);
@@ -148,6 +154,36 @@ record Networking(
                             () -> atEdge(port, inside, outside, target.edge().orElseThrow()));
             draft.add(MAPPINGS, mapping, port);
         }
+    }
+
+    /** Any number of applications can have hosts, but only one a port. A port that is open stays so for its clients. */
+    private boolean isReplacedByHost(int inside, int outside, String protocol) {
+        Json labels = new EarlierData(target.present())
+                .app(service)
+                .orElse(Json.MISSING)
+                .get("labels");
+        return !target.isLocal()
+                && protocol.equals("tcp")
+                && names.filter(one -> one.port() == inside).isPresent()
+                && labels.fields().entrySet().stream()
+                        .noneMatch(label -> label.getKey().matches("HAPROXY_[0-9]+_PORT")
+                                && label.getValue().text("").equals(String.valueOf(outside)));
+    }
+
+    /** The index of a TCP port of the container among the mappings, to which it is added if necessary. */
+    int indexOf(int inside, Yaml from) {
+        List<Json> all = draft.get(MAPPINGS).items();
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).get("containerPort").number(0) == inside
+                    && all.get(i).get("protocol").text("").equals("tcp")) {
+                return i;
+            }
+        }
+        if (!draft.get(MAPPINGS).isArray()) {
+            throw from.wrong("this needs a service that keeps running, without a network_mode");
+        }
+        draft.add(MAPPINGS, mapping(inside, "tcp", from), from);
+        return all.size();
     }
 
     private void refuse(Yaml port, int outside, String why) {
@@ -240,7 +276,7 @@ record Networking(
                 .toList();
     }
 
-    private static boolean speaksHttp(Yaml port, int inside) {
+    static boolean speaksHttp(Yaml port, int inside) {
         return port.get("app_protocol")
                 .text(USUALLY_HTTP.contains(inside) ? "http" : "")
                 .equals("http");

@@ -14,6 +14,11 @@ public record PublishedPort(String app, int containerPort, String protocol, Stri
         return host.equals(NODE);
     }
 
+    /** Whether edge serves it, and not a node or the loopback address of a laptop. */
+    public boolean isAtEdge() {
+        return !isAtNode() && !host.equals(Networking.LOOPBACK);
+    }
+
     /** The ports of its nodes that an app has without booking them, each as its {@link #address} and protocol. */
     public static List<String> openedByEngine(Json app) {
         return app.at("container", "docker", "parameters").items().stream()

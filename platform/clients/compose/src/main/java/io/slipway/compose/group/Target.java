@@ -3,6 +3,7 @@ package io.slipway.compose.group;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 
 /** What a translation has to know about the cluster that will run it. */
@@ -57,6 +58,20 @@ public interface Target {
 
     /** The load balancer, if there is one. */
     Optional<Edge> edge();
+
+    /** The hosts that the option {@code --host} names. */
+    default List<String> hostOption() {
+        return List.of();
+    }
+
+    /**
+     * Translates the short fields and units of an app.
+     *
+     * @param faults gets the top-level field of each mistake, and what is wrong
+     */
+    default Json longForm(Json app, BiConsumer<String, String> faults) {
+        return app;
+    }
 
     /** The node for services that share a volume of the engine, if one is known. */
     Optional<String> sharedNode(String volume);

@@ -5,9 +5,6 @@ import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Quantities;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.DataUse;
-import io.slipway.marathonapi.catalogue.Field;
-import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.yaml.Place;
 import io.slipway.yaml.Yaml;
 import java.nio.file.Path;
@@ -17,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -52,6 +50,8 @@ public final class Translation {
     private final List<PublishedPort> published = new ArrayList<>();
 
     private final List<UnpublishedPort> unpublished = new ArrayList<>();
+    private final List<PublishedPort> routed = new ArrayList<>();
+    private final Map<String, HostNames> hostNames = new HashMap<>();
     private @Nullable Mentions mentions;
 
     private Translation(Project project, Target target, Notes notes) {
@@ -102,7 +102,7 @@ public final class Translation {
 
     /** Where clients will reach the services. */
     public List<PublishedPort> published() {
-        return List.copyOf(published);
+        return Stream.concat(published.stream(), routed.stream()).toList();
     }
 
     /** The ports that are open at the services' nodes although the file does not publish them. */
@@ -136,6 +136,7 @@ public final class Translation {
 
     private void translate() {
         notes.attempt(this::networks);
+        hostNames.putAll(HostNames.of(services, target, notes));
         services.stream()
                 .filter(service -> service.has("build"))
                 .forEach(service -> built.put(
@@ -216,9 +217,12 @@ public final class Translation {
         notes.attempt(() -> copies.addGrants(service, project));
         notes.attempt(() -> new Mounts(service, image, draft, copies, project, target, notes).translate(services));
         PortNeeds needs = PortNeeds.of(service, services, draft, target, notes);
-        new Networking(service, draft, target, notes, needs, published)
-                .translate(() -> Stream.concat(image.ports().stream(), mentions().of(service).stream())
-                        .toList());
+        Optional<HostNames> names = Optional.ofNullable(hostNames.get(service.id()));
+        Networking networking = new Networking(service, draft, target, notes, needs, published, names);
+        networking.translate(() -> Stream.concat(image.ports().stream(), mentions().of(service).stream())
+                .toList());
+        names.ifPresent(
+                one -> routed.add(one.route(service, networking.indexOf(one.port(), one.from()), draft, target)));
         if (!target.isLocal()
                 && !needs.allPorts()
                 && notes.errors().isEmpty()
@@ -228,38 +232,8 @@ public final class Translation {
         }
 
         order(service, draft);
-        extend(service, draft);
+        new Extension(service, draft, target, notes).apply(networking);
         return draft;
-    }
-
-    /** Adds what {@code x-slipway} says. */
-    private void extend(Service service, Draft draft) {
-        Yaml shares = service.get(Service.EXTENSION, "shareWith");
-        List<String> teams = shares.isScalar() ? List.of(shares.text()) : shares.texts();
-        if (!teams.isEmpty()) {
-            draft.label("SLIPWAY_SHARE", String.join(",", teams), shares);
-        }
-        BackupLabels.add(service.get(Service.EXTENSION, "backup"), draft, notes);
-        if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
-            draft.label(DataUse.MOVABLE_LABEL, "true", service.get(Service.EXTENSION, "movable"));
-        }
-        Yaml overlay = service.get(Service.EXTENSION)
-                .without("movable")
-                .without("shareWith")
-                .without(Mounts.CHOICES)
-                .without("backup")
-                .without("job")
-                .without("id");
-        if (!overlay.fields().isEmpty()) {
-            notes.others(
-                    overlay,
-                    new Shape.Struct(service.isJob() ? "ReleaseJob" : "App")
-                            .fields().values().stream()
-                                    .filter(field -> field.use() != Field.Use.SHORT)
-                                    .map(Field::name)
-                                    .collect(Collectors.joining(" ")));
-        }
-        draft.overlay(overlay);
     }
 
     private ImageFacts image(Service service, Draft draft) {

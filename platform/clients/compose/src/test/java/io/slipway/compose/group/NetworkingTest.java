@@ -53,6 +53,14 @@ class NetworkingTest {
     }
 
     @Test
+    void aPortThatIsOpenStaysSoWhenItGetsAHost() {
+        app(true, "ports: ['3000:3000']");
+
+        assertThat(app(true, "ports: ['3000:3000'], x-slipway: {hosts: [a.test]}"))
+                .contains("HAPROXY_0_PORT:3000", "HAPROXY_0_VHOST:a.test");
+    }
+
+    @Test
     void guessesNoPortsAndOpensNone() {
         deploy(true, "db: {image: redis, expose: ['7000-7999']}\nworker: {image: i, environment: {URL: 'db:7001'}}");
 

@@ -32,7 +32,9 @@ public record NameConflict(PathId workload, NameUse use, PathId owner, Title tit
     public String inWords() {
         String whose = isBetweenTeams() ? "/" + TeamsView.topLevel(owner) : owner.toString();
         String written = use.text().equals(use.name().value()) ? "" : " " + use.text();
-        return use.name().inWords() + " of " + workload + " (" + use.field() + written + ") "
+        // Most files say 'hosts' or 'ports' in place of edge's labels.
+        return use.name().inWords() + " of " + workload
+                + (use.field().contains("HAPROXY_") ? " " : " (" + use.field() + written + ") ")
                 + switch (title) {
                     case RESERVATION ->
                         (use.name().isWildcard() ? "has hosts that are" : "is") + " reserved for " + whose;
@@ -46,7 +48,9 @@ public record NameConflict(PathId workload, NameUse use, PathId owner, Title tit
     public String fix(TeamsView teams) {
         NetworkName name = use.name();
         if (name.kind() == NetworkName.Kind.PORT) {
-            return "Set " + use.field() + " to another port, or to 0 for none";
+            return use.field().contains("HAPROXY_")
+                    ? "Publish another port, or give it a host name instead"
+                    : "Set " + use.field() + " to another port, or to 0 for none";
         }
         if (!isBetweenTeams()) {
             return "Choose another name";

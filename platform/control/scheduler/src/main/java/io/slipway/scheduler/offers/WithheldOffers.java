@@ -43,7 +43,7 @@ public record WithheldOffers(Map<String, String> roles, Map<AgentId, String> age
         }
         return Optional.of("agent " + publicHosts.get(0)
                 + (publicHosts.size() == 1 ? " is" : " and " + (publicHosts.size() - 1) + " more are")
-                + " public: reserved for apps with " + AcceptedRoles.PUBLIC + " in acceptedResourceRoles");
+                + " public: reserved for apps that ask for a public agent, such as edge");
     }
 
     /** The reasons that concern a waiting app, as sentences. */

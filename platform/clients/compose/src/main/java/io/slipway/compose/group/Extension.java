@@ -1,0 +1,86 @@
+package io.slipway.compose.group;
+
+import io.slipway.client.json.Json;
+import io.slipway.compose.file.Notes;
+import io.slipway.compose.file.Quantities;
+import io.slipway.marathonapi.DataUse;
+import io.slipway.marathonapi.catalogue.Field;
+import io.slipway.marathonapi.catalogue.Shape;
+import io.slipway.yaml.Yaml;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Adds what the field {@code x-slipway} of a service says: fields of an app, in the long or the short form. */
+record Extension(Service service, Draft draft, Target target, Notes notes) {
+    /** Other parts of the translation read them. */
+    private static final List<String> OWN = List.of("movable", "shareWith", Mounts.CHOICES, "backup", "job", "id");
+
+    void apply(Networking networking) {
+        Yaml shares = get("shareWith");
+        List<String> teams = shares.isScalar() ? List.of(shares.text()) : shares.texts();
+        if (!teams.isEmpty()) {
+            draft.label("SLIPWAY_SHARE", String.join(",", teams), shares);
+        }
+        BackupLabels.add(get("backup"), draft, notes);
+        if (Quantities.flag(get("movable"))) {
+            draft.label(DataUse.MOVABLE_LABEL, "true", get("movable"));
+        }
+        Yaml overlay = service.get(Service.EXTENSION);
+        for (String field : OWN) {
+            overlay = overlay.without(field);
+        }
+        if (!overlay.fields().isEmpty()) {
+            notes.others(
+                    overlay,
+                    new Shape.Struct(service.isJob() ? "ReleaseJob" : "App")
+                            .fields().values().stream()
+                                    .filter(field -> field.use() != Field.Use.SHORT
+                                            || !(service.isJob() || field.name().equals("release")))
+                                    .map(Field::name)
+                                    .collect(Collectors.joining(" ")));
+            addFields(overlay.without("release"), networking);
+        }
+    }
+
+    private Yaml get(String field) {
+        return service.get(Service.EXTENSION, field);
+    }
+
+    private void addFields(Yaml fields, Networking networking) {
+        Yaml health = get("health");
+        boolean checksPort = !service.isJob()
+                && fields.has("health")
+                && !(health.isMap() && (health.has("command") || health.has("port")));
+        int checked = checksPort ? networking.indexOf(HostNames.mainPort(service, health), health) : 0;
+        addTls();
+        if (fields.has("port") && !checksPort && !fields.has("hosts")) {
+            notes.add(get("port"), "'port' has no effect without 'hosts' or 'health'");
+        }
+        draft.overlay(fields.without("hosts").without("tls").without("port"));
+        if (!service.isJob()) {
+            draft.replace(target.longForm(
+                    draft.json(), (field, why) -> notes.fail((fields.has(field) ? get(field) : fields).wrong(why))));
+        }
+        if (checksPort && draft.get("healthChecks").items().size() == 1) {
+            draft.set(
+                    "healthChecks",
+                    Json.array(List.of(draft.get("healthChecks").items().get(0).with("portIndex", checked))),
+                    health);
+        }
+    }
+
+    /** It holds for all hosts of the service, wherever they come from. */
+    private void addTls() {
+        List<String> routes = draft.get("labels").fields().keySet().stream()
+                .filter(name -> name.matches("HAPROXY_[0-9]+_VHOST")
+                        && draft.get("labels/" + name.replace("VHOST", "TLS_PASSTHROUGH"))
+                                .isMissing())
+                .toList();
+        if (Quantities.flag(get("tls"))) {
+            routes.forEach(name -> draft.label(name.replace("VHOST", "REDIRECT_TO_HTTPS"), "true", get("tls")));
+            if (routes.isEmpty()) {
+                notes.add(get("tls"), "'tls' has no effect without 'hosts'");
+            }
+        }
+    }
+}
