@@ -31,11 +31,21 @@
   examples: master finalize --json
   facts: ['out/(latest|level) ']
   reason: There is a new format level.
-- from: [0.2.0]
+- from: [0.1.0, 0.3.0]
   cli: [new]
   examples: secret delete in-use
   facts: ['in-use|refused|still needs it']
-  reason: A script without --yes deletes a secret in use, as in 0.1.0.
+  reason: A secret in use is kept, as in 0.2.0. Where releases conflict, what loses no data wins.
+- from: [0.3.0]
+  cli: [old, new]
+  examples: publish_twice
+  facts: ['^- out: BUILD-first', '^\+ out: BUILD-second']
+  reason: 0.3.0 called a release live while the earlier build ran.
+- from: [0.3.0]
+  cli: [new]
+  examples: deploy_with_stray_hosts
+  facts: ['^- out: refused']
+  reason: What 0.2.0 deployed and 0.3.0 refused deploys again.
 
 - from: [0.1.0, 0.2.0]
   cli: [old, new]

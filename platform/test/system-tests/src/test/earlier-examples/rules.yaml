@@ -7,6 +7,9 @@ additional:
   - slipway node list | grep -Eo 'inactive|disconnected'
   - slipway secret delete in-use || echo refused
   - slipway app add unknown-parameter.json
+  - publish_twice loads.json
+  - publish_twice fetches.json
+  - deploy_with_stray_hosts
   - slipway app show /missing
   - slipway app scale /shop/cart many
 
@@ -72,6 +75,7 @@ scenes:
     before: [until slipway health --units | grep slipway-agent && slipway health]
   - examples: '^slipway (status|top|events|open|capacity|audit|node (list( --json)?$|show|log))'
     before: [app /shop/cart]
+  - { examples: 'publish_twice|deploy_with_stray_hosts', before: [builds] }
   - { examples: 'show /missing', before: [], exitCode: 1 }
   - { examples: 'scale /shop/cart many', before: [], exitCode: 2 }
   - examples: unknown-parameter

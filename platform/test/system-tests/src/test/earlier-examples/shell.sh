@@ -61,6 +61,35 @@ has_written() {
   slipway "$1" log "$2" | grep -q ERROR && slipway "$1" log "$2" --stderr 2>&1 | grep -q 'to stderr'
 }
 
+# A build that publishes its program at a fixed address, and deploys it with a new commit. It prints what runs afterwards.
+# FILE: one that defines /ci/web.
+publish_twice() {
+  for build in first second; do
+    echo "echo BUILD-$build; exec sleep 3600" >program
+    slipway deploy -f "$1" --commit "$build" --var "folder=$PWD" >/dev/null 2>&1 || return
+  done
+  tries=0
+  until slipway app log /ci/web 2>/dev/null | grep BUILD || [ $((tries += 1)) = 100 ]; do sleep 0.1; done
+  api DELETE '/v2/groups/ci?force=true' >/dev/null
+}
+
+# shellcheck disable=SC2016
+builds() {
+  web='"cpus":0.1,"mem":32,"healthChecks":[{"protocol":"COMMAND","command":{"value":"true"},"delaySeconds":0}]'
+  printf '{"id":"/ci/web","cmd":"exec sh ${folder}/program",%s}' "$web" >loads.json
+  printf '{"id":"/ci","apps":[{"id":"web","cmd":"exec sh program","fetch":[{"uri":"file://${folder}/program"}],%s},
+    {"id":"idle","cmd":"true","instances":0}]}' "$web" >fetches.json
+}
+
+# A note that 0.2.0 ignored, in the file of an app that exists. It prints whether the app was published.
+deploy_with_stray_hosts() {
+  api PUT /v2/apps/note '{"cmd":"true","instances":0}' >/dev/null
+  echo '{"id":"/note","cmd":"true","instances":0,"hosts":["admin.example"]}' >note.json
+  slipway deploy -f note.json >/dev/null 2>&1 || echo refused
+  api GET /v2/apps/note | grep -o admin.example
+  api DELETE '/v2/apps/note?force=true' >/dev/null
+}
+
 start_over() {
   for id in $(api GET /v2/pods | field id); do
     api DELETE "/v2/pods$id?force=true" || return

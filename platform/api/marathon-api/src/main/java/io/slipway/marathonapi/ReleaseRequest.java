@@ -3,6 +3,7 @@ package io.slipway.marathonapi;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +17,31 @@ public record ReleaseRequest(
         List<PodDefinition> pods,
         ReleasePolicy policy,
         Map<PathId, Instant> versions,
-        List<ReleaseJob> jobs) {
+        List<ReleaseJob> jobs,
+        Choices choices) {
+    /**
+     * What the query of the request says.
+     *
+     * @param strict whether it is refused if a host would not lead to its app, or if it leaves the data of an absent
+     *     app behind
+     * @param absent the apps and pods that have left the files that it comes from
+     * @param removes whether those are removed afterwards, so that it is refused if it leaves their data behind
+     */
+    public record Choices(OnNewCommit onNewCommit, boolean strict, Set<PathId> absent, boolean removes) {
+        /** Of a request without a query. */
+        public static final Choices USUAL = new Choices(OnNewCommit.AUTO, false, Set.of(), false);
+    }
+
+    /** What happens to the tasks of an app of which only the commit or the build is new. */
+    public enum OnNewCommit {
+        /** They stay only where the same is known to run. */
+        AUTO,
+        /** They are replaced. */
+        REPLACE,
+        /** They stay. */
+        KEEP
+    }
+
     /** Copies the collections. */
     public ReleaseRequest {
         apps = List.copyOf(apps);
@@ -28,7 +53,7 @@ public record ReleaseRequest(
     /** Without jobs. */
     public ReleaseRequest(
             List<AppUpdate> apps, List<PodDefinition> pods, ReleasePolicy policy, Map<PathId, Instant> versions) {
-        this(apps, pods, policy, versions, List.of());
+        this(apps, pods, policy, versions, List.of(), Choices.USUAL);
     }
 
     /** For definitions that name no version. */
@@ -44,6 +69,11 @@ public record ReleaseRequest(
 
     /** With jobs that have to succeed first. */
     public ReleaseRequest withJobs(List<ReleaseJob> others) {
-        return new ReleaseRequest(apps, pods, policy, versions, others);
+        return new ReleaseRequest(apps, pods, policy, versions, others, choices);
+    }
+
+    /** With the choices that are not part of the body of the request. */
+    public ReleaseRequest with(Choices others) {
+        return new ReleaseRequest(apps, pods, policy, versions, jobs, others);
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.placement;
 import io.slipway.marathonapi.RunSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -27,8 +28,15 @@ public interface VolumeGuests {
      *
      * @param directory is asked before each launch
      * @param sharing tells for a job whether another definition uses one of its volumes, by whatever name
+     * @param check gets a job before and after a change, and throws to refuse that
      */
-    void findVolumesWith(Function<RunSpec, DataAccess> directory, Function<RunSpec, Predicate<RunSpec>> sharing);
+    void findVolumesWith(
+            Function<RunSpec, DataAccess> directory,
+            Function<RunSpec, Predicate<RunSpec>> sharing,
+            BiConsumer<RunSpec, RunSpec> check);
+
+    /** Refuses the change of a job that would give it an empty volume in place of its data. */
+    void checkChange(RunSpec before, RunSpec after);
 
     /** The other apps, pods and jobs that use a volume of this job. */
     List<RunSpec> sharingWith(RunSpec job);

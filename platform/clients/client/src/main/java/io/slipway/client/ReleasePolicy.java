@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The settings of a release.
@@ -17,6 +18,9 @@ import java.util.List;
  */
 public record ReleasePolicy(
         String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning, Json staging) {
+    /** They are sent in the query, where earlier clusters ignore them without a warning. */
+    private static final String PARAMETERS = "parameters";
+
     /** With the usual steps and checks of its strategy. */
     public ReleasePolicy(
             String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning) {
@@ -24,7 +28,8 @@ public record ReleasePolicy(
     }
 
     Json json() {
-        return staging.with("strategy", strategy)
+        return staging.with(PARAMETERS, Json.MISSING)
+                .with("strategy", strategy)
                 .with("autoRollback", autoRollback)
                 .with("timeoutSeconds", seconds(timeout))
                 .with("maxFailures", maxFailures)
@@ -38,13 +43,45 @@ public record ReleasePolicy(
 
     /** With jobs that have to succeed before requests move, as in the field {@code jobs} of the API. */
     public ReleasePolicy withJobs(List<Json> jobs) {
-        return new ReleasePolicy(
-                strategy,
-                autoRollback,
-                timeout,
-                maxFailures,
-                minRunning,
-                staging.with("jobs", jobs.isEmpty() ? Json.MISSING : Json.array(jobs)));
+        return with("jobs", jobs.isEmpty() ? Json.MISSING : Json.array(jobs));
+    }
+
+    /** With {@code auto}, {@code replace} or {@code keep}: what a new commit alone does to the tasks. */
+    public ReleasePolicy onNewCommit(String choice) {
+        return with(PARAMETERS, staging.get(PARAMETERS).with("onNewCommit", choice));
+    }
+
+    /** With this, a release is refused if a host would not lead to its app, or data would stay behind. */
+    public ReleasePolicy strict() {
+        return with(PARAMETERS, staging.get(PARAMETERS).with("strict", "true"));
+    }
+
+    /**
+     * With the apps that have left the files. If the release gives another app an empty volume beside their data, it
+     * warns.
+     *
+     * @param removed whether they are removed afterwards; it is then refused
+     */
+    public ReleasePolicy withAbsent(List<String> apps, boolean removed) {
+        return apps.isEmpty()
+                ? this
+                : with(
+                        PARAMETERS,
+                        staging.get(PARAMETERS)
+                                .with("absent", String.join(",", apps))
+                                .with("removes", String.valueOf(removed)));
+    }
+
+    private ReleasePolicy with(String field, Json value) {
+        return new ReleasePolicy(strategy, autoRollback, timeout, maxFailures, minRunning, staging.with(field, value));
+    }
+
+    /** Its part of a query; each parameter begins with an ampersand. */
+    String parameters() {
+        return staging.get(PARAMETERS).fields().entrySet().stream()
+                .map(one ->
+                        "&" + one.getKey() + "=" + Paths.segment(one.getValue().text("")))
+                .collect(Collectors.joining());
     }
 
     /** Those of {@link #withJobs}. */

@@ -24,14 +24,14 @@ public final class Releases {
     public Release begin(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
         checkJobs(definitions, policy, retry);
         Json body = policy.json().with("apps", Json.array(definitions));
-        return new Release(api.change("POST", RELEASES + "?force=" + force, body, retry));
+        return new Release(api.change("POST", RELEASES + "?force=" + force + policy.parameters(), body, retry));
     }
 
     /** What {@link #begin} would change. Its JSON also has the steps of a {@link Deployment}. Nothing is changed. */
     public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
         Json answer = api.change(
                 "POST",
-                RELEASES + "?dryRun=true&force=true",
+                RELEASES + "?dryRun=true&force=true" + policy.parameters(),
                 policy.json().with("apps", Json.array(definitions)),
                 retry);
         if (!policy.jobs().isEmpty() && !answer.get("runsJobs").flag(false)) {
@@ -45,8 +45,10 @@ public final class Releases {
 
     /** As {@link #preview}, also for viewers. It does not find out whether a tag means another image now. */
     public ReleasePlan previewAsViewer(List<Json> definitions, ReleasePolicy policy) {
-        return new ReleasePlan(
-                api.send("POST", RELEASES + "/plan", policy.json().with("apps", Json.array(definitions))));
+        return new ReleasePlan(api.send(
+                "POST",
+                RELEASES + "/plan" + policy.parameters().replaceFirst("&", "?"),
+                policy.json().with("apps", Json.array(definitions))));
     }
 
     /** The steps that a deployment of these apps and pods would take. Nothing is changed. */

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,6 +30,8 @@ final class JobVolumes implements VolumeGuests {
             any -> DataAccess.blocked("the volumes are not known yet");
 
     private volatile Function<RunSpec, Predicate<RunSpec>> sharing = job -> other -> false;
+
+    private volatile BiConsumer<RunSpec, RunSpec> check = (before, after) -> {};
 
     /** @param turn completes after the decision that is being made */
     JobVolumes(Supplier<JobsState> state, Supplier<Optional<Group>> groups, Supplier<CompletableFuture<?>> turn) {
@@ -80,9 +83,17 @@ final class JobVolumes implements VolumeGuests {
 
     @Override
     public void findVolumesWith(
-            Function<RunSpec, DataAccess> directory, Function<RunSpec, Predicate<RunSpec>> sharing) {
+            Function<RunSpec, DataAccess> directory,
+            Function<RunSpec, Predicate<RunSpec>> sharing,
+            BiConsumer<RunSpec, RunSpec> check) {
         this.directory = directory;
         this.sharing = sharing;
+        this.check = check;
+    }
+
+    @Override
+    public void checkChange(RunSpec before, RunSpec after) {
+        check.accept(before, after);
     }
 
     @Override

@@ -47,6 +47,7 @@ import io.slipway.scheduler.tags.KeptImages;
 import io.slipway.scheduler.tags.TagResolver;
 import io.slipway.scheduler.tasks.Adoption;
 import io.slipway.scheduler.timeline.GroupTimeline;
+import io.slipway.scheduler.volume.EmptyVolumes;
 import io.slipway.scheduler.warmup.PortProber;
 import java.time.Duration;
 import java.util.List;
@@ -216,7 +217,10 @@ public final class Scheduler implements AutoCloseable {
     public void shareVolumesWith(VolumeGuests jobs) {
         engine.connectors().guests = Optional.of(jobs);
         jobs.findVolumesWith(
-                engine::accessOfJob, job -> VolumeUsers.sharing(job, snapshot().volumes()));
+                engine::accessOfJob,
+                job -> VolumeUsers.sharing(job, snapshot().volumes()),
+                (before, after) ->
+                        EmptyVolumes.checkJob(snapshot().volumes(), before, after, jobs.sharingWith(before)));
     }
 
     /** Who knows whether the secret with a path exists, for the rollback of a group. */

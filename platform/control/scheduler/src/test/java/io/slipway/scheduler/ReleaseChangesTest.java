@@ -9,6 +9,7 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseLabels;
+import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.scheduler.operations.ReleaseChange;
@@ -19,11 +20,13 @@ import io.slipway.scheduler.tags.ImageUse;
 import io.slipway.scheduler.tags.TagResolver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release replaces tasks if something else would run, and only then. */
@@ -204,14 +207,42 @@ class ReleaseChangesTest {
         assertThat(asked).containsExactly(new ImageUse("api", false, "bank/login"));
     }
 
-    @Test
-    void aNewCommitAloneWarnsIfTheAppFetchesAFile() {
-        releases.live(commit("a", JAR, WEB));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        'cmd':'run'                                                            | true  | false
+        'cmd':'curl -O http://ci/app && run'                                   | true  | true
+        'cmd':'run','fetch':[{'uri':'http://ci/app'}]                          | true  | true
+        'cmd':'run','fetch':[{'uri':'http://ci/app','sha256':'SUM'}]           | true  | false
+        'container':{'docker':{'image':'a'}}                                   | false | false
+        'container':{'docker':{'image':'a'}},'fetch':[{'uri':'http://ci/app'}] | true  | true
+        'containers':[{SIZE,'exec':{'command':{'shell':'run'}}}]               | true  | false
+        'containers':[{SIZE,IMAGE}]                                            | false | false
+        'containers':[{SIZE,IMAGE,'artifacts':[{'uri':'http://ci/app'}]}]      | true  | true
+        """)
+    void aNewCommitKeepsTasksOnlyWhereTheSameIsKnownToRun(String fields, boolean alone, boolean inGroup) {
+        String app = "{'id':'/x',"
+                + fields.replace("SUM", "0".repeat(64))
+                        .replace("SIZE", "'name':'a','resources':{'cpus':0.1,'mem':32}")
+                        .replace("IMAGE", "'image':{'kind':'DOCKER','id':'a'}")
+                + "}";
+        releases.live(commit("a", app, WEB));
 
-        assertThat(releases.dryRun(commit("b", JAR, WEB)).warnings())
-                .singleElement()
-                .asString()
-                .contains("/jar keeps its tasks", "--artifact");
+        assertThat(restarts(commit("a", app))).as("the same commit").containsExactly(false);
+        assertThat(restarts(commit("b", app))).containsExactly(alone);
+        assertThat(restarts(commit("b", app, WEB))).containsExactly(inGroup, false);
+        releases.choices = new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.KEEP, false, Set.of(), false);
+        assertThat(restarts(commit("b", app))).containsExactly(false);
+        releases.choices = new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.REPLACE, false, Set.of(), false);
+        assertThat(restarts(commit("b", app, WEB))).containsExactly(true, true);
+    }
+
+    private List<Boolean> restarts(String... apps) {
+        return releases.dryRun(apps).changes().stream()
+                .sorted(Comparator.comparing(
+                                (ReleaseChange change) -> change.after().id())
+                        .reversed())
+                .map(ReleaseChange::restarts)
+                .toList();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -17,17 +18,24 @@ import java.util.List;
 /** A cluster with one agent that takes releases as text, in which {@code '} stands for {@code "}. */
 final class ReleaseCluster {
     final TestCluster cluster = new TestCluster();
+    ReleaseRequest.Choices choices = ReleaseRequest.Choices.USUAL;
 
     ReleaseCluster() {
         cluster.master.agent(
-                "a1", "cpus:32;mem:16384;disk:10000;ports:[31000-31999]", TaskInfo.ENGINE_ATTRIBUTE + ":docker");
+                "a1",
+                "cpus:32;mem:16384;disk:10000;ports:[31000-31999]",
+                TaskInfo.ENGINE_ATTRIBUTE + ":docker;named-volumes:yes");
         cluster.until(() -> cluster.api().isLeading());
     }
 
     StartedRelease start(SchedulerApi.Options options, String policy, String... apps) {
         String json = "{" + policy + "'timeoutSeconds':90,'apps':[" + String.join(",", apps) + "]}";
         return cluster.await(cluster.api()
-                .release(new AppRequests().release(Json.parse(json.replace('\'', '"'))), options));
+                .release(
+                        new AppRequests()
+                                .release(Json.parse(json.replace('\'', '"')))
+                                .with(choices),
+                        options));
     }
 
     StartedRelease start(String policy, String... apps) {

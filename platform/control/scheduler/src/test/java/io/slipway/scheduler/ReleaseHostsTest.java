@@ -11,6 +11,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Duration;
@@ -30,6 +31,9 @@ class ReleaseHostsTest {
             "{'id':'/web','cmd':'one','labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'Shop.test'}}";
     private static final String PREVIEW = WEB.replace("/web", "/preview");
     private static final String EDGE = "{'cmd':'edge','env':{'EDGE_GROUP':'external','EDGE_HTTP_PORT':'8080'}}";
+
+    private static final ReleaseRequest.Choices STRICT =
+            new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.AUTO, true, Set.of(), false);
 
     private final ReleaseCluster releases = new ReleaseCluster();
     private final TestCluster cluster = releases.cluster;
@@ -97,10 +101,16 @@ class ReleaseHostsTest {
         "HAPROXY_GROUP,HA_PROXY_GROUP,no label HAPROXY_GROUP",
         "/web,/preview,while /web has it"
     })
-    void refusesAHostThatWouldNotLeadToTheApp(String right, String wrong, String why) {
+    void warnsOfAHostThatWouldNotLeadToTheAppAndRefusesItIfStrict(String right, String wrong, String why) {
         startEdge();
         assertThat(releases.live(WEB).warnings()).isEmpty();
         String app = WEB.replace(right, wrong);
+        assertThat(releases.dryRun(app).warnings())
+                .singleElement()
+                .asString()
+                .contains(why)
+                .doesNotContain("refused");
+        releases.choices = STRICT;
         assertThat(releases.dryRun(app).warnings()).singleElement().asString().contains(why, "would be refused");
         assertThatThrownBy(() -> releases.start("'strategy':'canary',", app)).hasMessageContaining(why);
         releases.live(app.replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',"));
@@ -114,6 +124,11 @@ class ReleaseHostsTest {
         faults = List.of(new Proxies.Fault(
                 "/preview", "/preview does not get shop.test: /web has it; change the labels of one of them", false));
         releases.live(WEB.replace("one", "two"));
+        assertThat(releases.live(PREVIEW.replace("one", "two")).warnings())
+                .singleElement()
+                .asString()
+                .contains("the host moves when");
+        releases.choices = STRICT;
         ChangeReview other = new ChangeReview() {
             @Override
             public void check(Group before, Group after) {}

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,6 +38,8 @@ class ReleaseHostsSystemTest {
         portDefinitions: [{port: 0, name: http}]
         labels: {HAPROXY_GROUP: external, HAPROXY_0_VHOST: localhost, HAPROXY_0_PORT: 0}
         """;
+
+    private static final String QUICK = WEB.replace("sleep 7", "true");
 
     private final int http = Ports.free();
     private final String url = "http://localhost:" + http + "/";
@@ -63,7 +66,7 @@ class ReleaseHostsSystemTest {
     }
 
     @Test
-    void liveMeansThatTheHostAnswers() throws IOException {
+    void liveMeansThatTheHostAnswers() throws Exception {
         try (Slipway started = Slipway.up(folder.resolve("home"))) {
             cluster = started;
             cli(
@@ -77,46 +80,100 @@ class ReleaseHostsSystemTest {
                     .contains("portDefinitions changed", "RestartApplication");
             assertThat(deploy(0, WEB.replace("/web", "/preview"), "--dry-run"))
                     .contains("does not get localhost while /web has it");
-            assertThat(deploy(2, WEB.replace("external", "externl"), "--auto-rollback"))
+            assertThat(deploy(2, WEB.replace("external", "externl"), "--strict"))
                     .contains("but edge serves external");
             noRequestFailsWhileVersionsStartSlowlyOrEnd();
 
-            cli(0, "app update /web mem=40");
             assertThat(cli(0, "app history /web"))
                     .containsPattern("- +mem 32 -> 40")
                     .containsOnlyOnce("bbbb222");
             aRenamedAppOfAFolderGetsTheHost();
+            aHostIsHandedOverWithoutALostRequest();
+            aVersionThatAnswersWithErrorsIsNotLiveAndIsAProblem();
+            theStatusPortNeedsItsPassword();
         }
+    }
+
+    /** Runs the steps while a client asks ten times a second, and returns the different answers. */
+    private Set<String> underLoad(Callable<?> steps) throws Exception {
+        Set<String> answers = ConcurrentHashMap.newKeySet();
+        ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+        var unused = load.scheduleWithFixedDelay(() -> answers.add(get()), 0, 100, TimeUnit.MILLISECONDS);
+        try {
+            steps.call();
+            return Set.copyOf(answers);
+        } finally {
+            load.shutdown();
+        }
+    }
+
+    private void aHostIsHandedOverWithoutALostRequest() throws Exception {
+        Set<String> answers = underLoad(() -> {
+            assertThat(deploy(0, QUICK.replace("one", "heir"), ""))
+                    .contains("the host moves when")
+                    .doesNotContain(url);
+            assertThat(cli(0, "app status /web")).contains("Not served: edge on");
+            cli(0, "app remove /second --wait");
+            return cli(0, "app list");
+        });
+        assertThat(answers).containsExactlyInAnyOrder("renamed", "heir");
+        assertThat(cli(0, "app status /web")).contains("Route: localhost, ");
+    }
+
+    private void aVersionThatAnswersWithErrorsIsNotLiveAndIsAProblem() throws Exception {
+        String failing = QUICK.replace("echo one >index.html", "echo 'P:/:127.0.0.1:1/' >httpd.conf")
+                .replace("-f -p", "-c httpd.conf -f -p");
+        underLoad(() -> {
+            assertThat(deploy(4, QUICK.replace("index.html", "other.html"), "--auto-rollback"))
+                    .contains("a status such as 404");
+            assertThat(deploy(1, failing, "")).contains("answers worse than before at localhost");
+            Await.despiteErrors(
+                    "the problem",
+                    SOON,
+                    () -> cluster.cli(SOON, "health").out().contains("nearly all requests for localhost"));
+            cli(0, "app rollback /web");
+            Await.despiteErrors(
+                    "its end", SOON, () -> !cluster.cli(SOON, "health").out().contains("nearly all requests"));
+            return null;
+        });
+    }
+
+    private void theStatusPortNeedsItsPassword() throws IOException {
+        String page = "http://127.0.0.1:"
+                + Slipway.JSON.readTree(cli(0, "app status /edge --json")).at("/tasks/0/ports/0") + "/status";
+        String login = "slipway:" + cli(0, "secret get edge/password").strip();
+        assertThat(Commands.attempt(List.of("curl", "-sS", "--noproxy", "*", page), "", Map.of())
+                        .said())
+                .doesNotContain("localhost");
+        assertThat(Commands.attempt(List.of("curl", "-sS", "--noproxy", "*", "-u", login, page), "", Map.of())
+                        .said())
+                .contains("localhost");
+        assertThat(cli(0, "edge list")).contains("localhost");
     }
 
     private void aRenamedAppOfAFolderGetsTheHost() throws IOException {
         Path files = Files.createDirectory(folder.resolve("files"));
-        String quick = WEB.replace("sleep 7", "true");
         Files.writeString(files.resolve("folder.yaml"), "folder: {name: all}");
-        Files.writeString(files.resolve("web.yaml"), quick.replace("/web", "/first"));
+        Files.writeString(files.resolve("web.yaml"), QUICK.replace("/web", "/first"));
         assertThat(cli(2, "apply " + files)).contains("does not get localhost while /web has it");
         cli(0, "app remove /web --wait");
         cli(0, "apply " + files);
 
         Files.writeString(
-                files.resolve("web.yaml"), quick.replace("/web", "/second").replace("one", "renamed"));
+                files.resolve("web.yaml"), QUICK.replace("/web", "/second").replace("one", "renamed"));
         assertThat(cli(0, "apply --prune " + files)).contains("1 created, 0 changed, 1 removed");
 
         Await.until("the new app's answer", () -> get().equals("renamed"));
         cli(0, "apply --dry-run " + files);
     }
 
-    private void noRequestFailsWhileVersionsStartSlowlyOrEnd() throws IOException {
-        Set<String> answers = ConcurrentHashMap.newKeySet();
-        ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
-        var unused = load.scheduleWithFixedDelay(() -> answers.add(get()), 0, 100, TimeUnit.MILLISECONDS);
-        try {
+    private void noRequestFailsWhileVersionsStartSlowlyOrEnd() throws Exception {
+        Set<String> answers = underLoad(() -> {
             deploy(4, WEB.replace("sleep 7", "sleep 1; exit 1"), "--auto-rollback");
             deploy(0, WEB.replace("one", "two"), "--commit bbbb222");
             assertThat(get()).isEqualTo("two");
-            assertThat(answers).isNotEmpty().isSubsetOf("one", "two");
-        } finally {
-            load.shutdown();
-        }
+            return cli(0, "app update /web mem=40 --wait");
+        });
+        assertThat(answers).isNotEmpty().isSubsetOf("one", "two");
     }
 }

@@ -120,6 +120,7 @@ public final class ApplyCommand extends ApiCommand {
                         terminal().live(),
                         terminal().width())
                 : terminal();
+        options.forFolder();
         Releaser releaser = new Releaser(
                 context().with(log),
                 client(),

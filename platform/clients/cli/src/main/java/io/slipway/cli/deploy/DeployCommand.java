@@ -7,9 +7,11 @@ import io.slipway.cli.compose.ComposeDeployment;
 import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.StrayFields;
 import io.slipway.cli.definition.TranslatedDefinition;
+import io.slipway.client.App;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
@@ -105,6 +107,8 @@ public final class DeployCommand extends ApiCommand {
             description = "Remove the apps and pods that have left the group of the file. Their data stays.")
     private boolean removeOrphans;
 
+    private List<String> unknownFields = List.of();
+
     /** Made by the command tree. */
     DeployCommand(Context context) {
         super(context);
@@ -114,6 +118,7 @@ public final class DeployCommand extends ApiCommand {
     protected void run() {
         BuildInfo buildInfo = buildInfo();
         List<SourceText> texts = ComposeOptions.texts(context(), files);
+        options.strict(compose.isStrict());
         Releaser releaser = new Releaser(
                 context(),
                 client(),
@@ -136,6 +141,10 @@ public final class DeployCommand extends ApiCommand {
             Definition file = definition(texts.get(0), buildInfo);
             TranslatedDefinition translated = options.outageRetry(context(), isClusterConfigured())
                     .retry(() -> new SubmissionCheck(context(), client(), compose.isStrict()).releasing(file));
+            unknownFields = translated.faults().stream()
+                    .filter(Fault::isUnknown)
+                    .map(fault -> fault.path().name())
+                    .toList();
             try {
                 options.fallBackOn(ReleaseField.of(translated.release()));
             } catch (CommandException e) {
@@ -145,12 +154,20 @@ public final class DeployCommand extends ApiCommand {
                 }
                 terminal().note("slipway: warning: " + text + " The field is ignored.");
             }
+            Orphans orphans = new Orphans(context(), client());
+            List<App> absent = translated.kind() == Kind.GROUP
+                    ? releaser.patiently(() -> orphans.of(Specification.of(translated.json()), removeOrphans))
+                    : List.of();
+            options.absent(absent, removeOrphans);
             releaser.release(file.as(translated), job);
-            if (translated.kind() == Kind.GROUP) {
-                new Orphans(context(), client())
-                        .handle(Specification.of(translated.json()), removeOrphans, options.dryRun());
-            }
+            orphans.handle(absent, removeOrphans, options.dryRun());
         }
+    }
+
+    /** The cluster names the unknown fields again, without their lines. */
+    @Override
+    protected boolean isRelevant(String warning) {
+        return unknownFields.stream().noneMatch(name -> warning.contains("/" + name + " is ignored"));
     }
 
     private BuildInfo buildInfo() {

@@ -7,19 +7,32 @@ import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The apps and pods that run in the groups of a file, which does not have them. Packages are none. */
 record Orphans(Context context, SlipwayClient client) {
-    /** Names or removes them. Their data stays. */
-    void handle(Specification file, boolean remove, boolean dryRun) {
+    /** Those of a file. @param needed whether a failure to find them ends the command */
+    List<App> of(Specification file, boolean needed) {
         Set<String> groups = new HashSet<>(Set.of(file.id()));
         file.ids().forEach(id -> groups.add(Member.resolved(id, "..")));
         groups.remove("/"); // a file of the root says nothing about the apps of others
-        for (App orphan : members(find(file.id(), remove), groups)
+        return members(find(file.id(), needed), groups)
                 .filter(one -> !file.ids().contains(one.id()) && !one.labels().containsKey("DCOS_PACKAGE_NAME"))
-                .toList()) {
+                .toList();
+    }
+
+    static boolean hasData(App app) {
+        return Stream.of(app.json(), app.json().get("container"))
+                .flatMap(holder -> holder.get("volumes").items().stream())
+                .anyMatch(volume -> volume.get("persistent").isObject()
+                        || volume.get("named").isObject());
+    }
+
+    /** Names or removes them. Their data stays. */
+    void handle(List<App> orphans, boolean remove, boolean dryRun) {
+        for (App orphan : orphans) {
             if (!remove) {
                 context.terminal()
                         .note("slipway: warning: " + orphan.id()
@@ -27,7 +40,8 @@ record Orphans(Context context, SlipwayClient client) {
                 continue;
             }
             context.terminal()
-                    .note((dryRun ? "would remove " : "removing ") + orphan.id() + ", which is not in the file");
+                    .note((dryRun ? "would remove " : "removing ") + orphan.id() + ", which is not in the file"
+                            + (hasData(orphan) ? "; its data stays, see 'slipway volume list --orphans'" : ""));
             if (!dryRun && orphan.isPod()) {
                 client.pods().remove(orphan.id(), false);
             } else if (!dryRun) {
@@ -36,7 +50,7 @@ record Orphans(Context context, SlipwayClient client) {
         }
     }
 
-    /** The release is live, so the command must not fail for the sake of a warning. */
+    /** The command must not fail for the sake of a warning. */
     private Json find(String group, boolean needed) {
         try {
             return client.groups().find(group).orElse(Json.MISSING);

@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxFailures null for the command's default
  * @param staging steps, checks and their times, as the API has them
+ * @param onNewCommit null for the command's default
  */
 public record ReleaseField(
         String strategy,
         boolean autoRollback,
         Duration timeout,
         @Nullable Integer maxFailures,
-        Json staging) {
+        Json staging,
+        @Nullable String onNewCommit) {
     /**
      * Reads it.
      *
@@ -51,7 +53,11 @@ public record ReleaseField(
                 Objects.requireNonNullElse(
                         time(field.get("timeout")), Duration.ofSeconds(Long.parseLong(usual("timeout")))),
                 field.get("maxFailures").number().map(BigDecimal::intValue).orElse(null),
-                staging);
+                staging,
+                field.get("onNewCommit")
+                        .text()
+                        .map(text -> text.toLowerCase(Locale.ROOT))
+                        .orElse(null));
     }
 
     /** The default of one of its fields in the catalogue. */

@@ -3,12 +3,17 @@ package io.slipway.cli.deploy;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.App;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.json.Json;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,6 +48,18 @@ public final class ReleaseOptions {
                             + " canary run both versions, and roll back by themselves. Default: rolling.")
     private @Nullable String strategy;
 
+    @Option(
+            names = "--on-new-commit",
+            paramLabel = "CHOICE",
+            description =
+                    "What a new commit alone does to tasks: replace or keep. Default: deploy keeps them only where"
+                            + " the same is known to run, and apply keeps all.")
+    private @Nullable String onNewCommit;
+
+    private @Nullable String usualOnNewCommit;
+    private boolean strict;
+    private UnaryOperator<ReleasePolicy> absent = UnaryOperator.identity();
+
     @Mixin
     private StagingOptions staging = new StagingOptions();
 
@@ -65,6 +82,41 @@ public final class ReleaseOptions {
     /** The defaults are read late, so that commands that release nothing do not load the catalogue. */
     private ReleaseField ofFile() {
         return ofFile == null ? ReleaseField.of(Json.MISSING) : ofFile;
+    }
+
+    /** Sets the defaults of {@code apply}, whose files are all that a release depends on. */
+    public void forFolder() {
+        usualOnNewCommit = "keep";
+        strict = true;
+    }
+
+    /** Has releases refused whose hosts or ports would not lead to their apps. */
+    void strict(boolean chosen) {
+        strict = chosen;
+    }
+
+    /** Names the apps that have left the files, of which only those with volumes matter to a release. */
+    public void absent(Collection<App> apps, boolean removed) {
+        List<String> ids =
+                apps.stream().filter(Orphans::hasData).map(App::id).sorted().toList();
+        absent = policy -> policy.withAbsent(ids, removed);
+    }
+
+    /** Returns a policy with the choices that hold for all releases of the command. */
+    public ReleasePolicy completed(ReleasePolicy policy) {
+        return absent.apply(strict ? policy.strict() : policy);
+    }
+
+    /** Null leaves it to the cluster. */
+    @Nullable
+    String onNewCommit() {
+        if (onNewCommit != null && !onNewCommit.matches("replace|keep")) {
+            throw CommandException.usage("--on-new-commit is '" + onNewCommit + "'; expected replace or keep.");
+        }
+        return Stream.of(onNewCommit, ofFile().onNewCommit(), usualOnNewCommit)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The time limit of each release. */
@@ -114,6 +166,8 @@ public final class ReleaseOptions {
                         failuresMax, Objects.requireNonNullElse(ofFile().maxFailures(), usualFailures)),
                 SETTLE_TIME,
                 Json.object(stages));
-        return new ReleaseRunner.Request(desired, buildInfo, policy, force, untilHold, json);
+        String choice = onNewCommit();
+        policy = choice == null ? policy : policy.onNewCommit(choice);
+        return new ReleaseRunner.Request(desired, buildInfo, completed(policy), force, untilHold, json);
     }
 }

@@ -6,6 +6,7 @@ import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.UiLinks;
+import io.slipway.cli.edge.ServedRoutes;
 import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
@@ -237,6 +238,9 @@ final class ReleaseRunner {
                     .filter(app -> app.json().get("coverage").isObject())
                     .flatMap(app -> outageRetry.retry(() -> report.passedOver(app.id(), app.behind())).stream())
                     .forEach(line -> log.detail("warning: " + line));
+            ServedRoutes routes = ServedRoutes.of(
+                    client, watch.last().apps().stream().flatMap(app -> app.labels().keySet().stream()));
+            desired.ids().forEach(id -> routes.faults(id).forEach(line -> log.detail("warning: " + line)));
             reportLive(now, diff);
             return;
         }
@@ -302,7 +306,12 @@ final class ReleaseRunner {
     }
 
     private void report(FailureReport.FailedTask failedTask) {
-        log.detail("task " + failedTask.task() + " on " + failedTask.host() + ": " + failedTask.reason());
+        String owner = desired.ids().stream()
+                .filter(id -> failedTask.task().startsWith(id.substring(1).replace('/', '_') + "."))
+                .reduce((one, other) -> one.length() > other.length() ? one : other)
+                .map(id -> "of " + id)
+                .orElse(failedTask.task());
+        log.detail("task " + owner + " on " + failedTask.host() + ": " + failedTask.reason());
         for (LastOutput output : failedTask.outputs()) {
             log.detail("the last lines of its " + output.file() + ":");
             output.lines().forEach(line -> log.detail("| " + line));

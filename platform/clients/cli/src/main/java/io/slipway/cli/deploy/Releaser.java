@@ -49,6 +49,15 @@ public record Releaser(Context context, SlipwayClient client, ReleaseOptions opt
                 .policy();
     }
 
+    /** Adds the labels of this build, if the policy in {@link #use} says that a new commit replaces tasks. */
+    public List<Json> withBuild(List<Json> apps) {
+        return "replace".equals(options.onNewCommit())
+                ? new Specification("/", apps, List.of())
+                        .withLabels(terms.buildInfo().labels())
+                        .apps()
+                : apps;
+    }
+
     /**
      * What a release would change. A viewer gets the answer too, but without tags that have moved.
      *
@@ -104,6 +113,7 @@ public record Releaser(Context context, SlipwayClient client, ReleaseOptions opt
     public void release(ComposeDeployment.Request request, @Nullable String job) {
         ComposeDeployment deployment = new ComposeDeployment(context, client, request, outageRetry()::retry);
         options.expectRestarts(deployment.isFirst());
+        options.absent(deployment.absent(), request.removeOrphans());
         try {
             if (deployment.replacesApps()) {
                 deployment.removeReplaced();

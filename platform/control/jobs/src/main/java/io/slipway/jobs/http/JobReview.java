@@ -36,6 +36,9 @@ record JobReview(ChangeReview review) {
         review.checkJob(tree(before), tree(after));
         // What it writes can decide what the other users run.
         volumes.sharingWith(JobApp.of(after)).forEach(review::checkVolumesOf);
+        if (before != null) {
+            volumes.checkChange(JobApp.of(before), JobApp.of(after));
+        }
     }
 
     /**

@@ -51,6 +51,8 @@ public final class ReleaseRuns implements JobRunner {
             conflict(before, job).ifPresent(why -> {
                 throw new ApiError(409, why);
             });
+            Optional.ofNullable(before.jobs().get(job.id()))
+                    .ifPresent(earlier -> jobs.volumes().checkChange(JobApp.of(earlier.job()), app));
             after = after.apply(new JobsRecord.JobPut(job));
         }
         new JobReview(review).checkSizes(before, after);

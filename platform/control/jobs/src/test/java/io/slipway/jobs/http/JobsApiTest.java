@@ -14,6 +14,7 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.placement.DataAccess;
 import java.time.Duration;
@@ -144,11 +145,24 @@ class JobsApiTest {
     }
 
     @Test
+    void aChangeOfAJobPassesTheChecksOfVolumes() {
+        String job = "{\"id\": \"shop.thumbs\", \"run\": {\"cmd\": \"%s\", \"cpus\": 0.1, \"mem\": 32}}";
+        jobs.volumes().findVolumesWith(any -> DataAccess.FREE, own -> other -> true, (earlier, later) -> {
+            throw ValidationFailure.notValid("/", later.id() + " would have an empty volume");
+        });
+
+        assertThat(status("POST", "/v1/jobs", job.formatted("one"), ChangeReview.NONE))
+                .isEqualTo(201);
+        assertThat(status("PUT", "/v1/jobs/shop.thumbs", job.formatted("two"), ChangeReview.NONE))
+                .isEqualTo(422);
+    }
+
+    @Test
     void aJobNeedsAccessToTheOtherUsersOfItsVolume() {
         String job = """
      {"id": "shop.%s", "run": {"cmd": "true", "cpus": 0.1, "mem": 32,
       "volumes": [{"containerPath": "data", "mode": "RW", "named": {"name": "files", "shared": true}}]}}""";
-        jobs.volumes().findVolumesWith(any -> DataAccess.FREE, own -> other -> true);
+        jobs.volumes().findVolumesWith(any -> DataAccess.FREE, own -> other -> true, (earlier, later) -> {});
         ChangeReview confined = new ChangeReview() {
             @Override
             public void check(Group earlier, Group later) {}

@@ -37,11 +37,11 @@ public final class HostCheck {
     }
 
     /**
-     * Returns the warnings; those of a dry run include why the release would be refused.
+     * Returns the warnings; those of a strict dry run include why the release would be refused.
      *
-     * @throws ApiError 422 if a host cannot lead to its app, unless it is a dry run
+     * @throws ApiError 422 if it is strict and no dry run, and a host cannot lead to its app
      */
-    public List<String> warnings(ChangeReview review, boolean dryRun) {
+    public List<String> warnings(ChangeReview review, boolean strict, boolean dryRun) {
         List<HostRoute> routes = released.stream()
                 .flatMap(id -> after.runSpec(id).stream())
                 .flatMap(app -> Edges.checked(app).stream())
@@ -70,12 +70,16 @@ public final class HostCheck {
                                 || own.stream().anyMatch(old -> old.groups().equals(route.groups())));
             }
         }
-        if (!dryRun && !refusals.isEmpty()) {
-            throw ApiError.unprocessable(String.join(
-                            "; ", refusals.stream().limit(SHOWN_MAX).toList())
-                    + ". Correct its labels. If this is intended, add the label " + Edges.CHECK.name() + "=false.");
+        if (strict && !dryRun && !refusals.isEmpty()) {
+            throw ApiError.unprocessable(
+                    String.join("; ", refusals.stream().limit(SHOWN_MAX).toList())
+                            + ". Correct its hosts. If this is intended, use 'slipway deploy' without --strict,"
+                            + " or add the label "
+                            + Edges.CHECK.name() + "=false.");
         }
-        return Stream.concat(refusals.stream().map(why -> why + "; the release would be refused"), warnings.stream())
+        return Stream.concat(
+                        refusals.stream().map(why -> strict ? why + "; the release would be refused" : why),
+                        warnings.stream())
                 .limit(SHOWN_MAX)
                 .toList();
     }
@@ -102,7 +106,8 @@ public final class HostCheck {
                 ? "it has no label HAPROXY_GROUP"
                 : groups.isEmpty()
                         ? "edge is not installed"
-                        : "its HAPROXY_GROUP is " + String.join(", ", route.groups()) + ", but edge serves " + groups;
+                        : "it is for the load balancers of the group " + String.join(", ", route.groups())
+                                + ", but edge serves " + groups;
         boolean runs = edges.all().stream().anyMatch(edge -> !edge.reports().isEmpty());
         (runs && !established ? refusals : warnings)
                 .add("no edge routes " + route.claim() + " to " + route.app() + ": " + why);
@@ -123,7 +128,8 @@ public final class HostCheck {
                 .ifPresent(
                         other -> (edge.reports().isEmpty() || edges.isHandedOver(route, released) ? warnings : refusals)
                                 .add(route.app() + " does not get " + route.claim() + " while "
-                                        + named(other.app(), review) + " has it"));
+                                        + named(other.app(), review)
+                                        + " has it; the host moves when that app is removed or gives it up"));
     }
 
     /** The apps of other teams may be hidden from the caller. */

@@ -12,6 +12,7 @@ import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.DeploymentJson;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -23,8 +24,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code /slipway/v1/releases}: an API of Slipway's own, with the errors of Marathon's. */
 final class ReleaseRoutes {
@@ -32,6 +36,12 @@ final class ReleaseRoutes {
     private static final String ONE = RESOURCE + "/{id}";
     private static final Target RELEASE = Target.underWay("release");
     private static final Parameter STEP = Parameter.whole("step", "The answer is 409 at another step than this.");
+    private static final List<Parameter> CHOICES = List.of(
+            Parameter.text("onNewCommit", "With replace or keep, what a new commit alone does to tasks."),
+            Parameter.flag("strict", "Refuse it if a host would not lead to its app, or data would stay behind."),
+            Parameter.text(
+                    "absent", "The apps that have left its files, with commas. Their data must not stay behind."),
+            Parameter.flag("removes", "These apps are removed afterwards."));
 
     static final Routes<ReleaseRoutes> ROUTES = Routes.of(
             Call.reading("listReleases", RESOURCE, "Lists the releases under way and the last ones, newest first.")
@@ -39,6 +49,7 @@ final class ReleaseRoutes {
                     .by(Call.to(ReleaseRoutes::list)),
             Call.deploying("createRelease", "POST", RESOURCE, "Starts a release of apps and pods.")
                     .about(BodyTargets::release)
+                    .query(CHOICES.toArray(Parameter[]::new))
                     .reads("NewRelease")
                     .returns(201, ReleaseView.class)
                     .returns(200, Plan.class)
@@ -46,6 +57,7 @@ final class ReleaseRoutes {
             Route.of("planRelease", "POST", RESOURCE + "/plan", Need.PLAN, "Returns what a release would change.")
                     .sharesPath()
                     .about(BodyTargets::release)
+                    .query(CHOICES.toArray(Parameter[]::new))
                     .reads("NewRelease")
                     .returns(200, Plan.class)
                     .by(Call.to(ReleaseRoutes::plan)),
@@ -108,12 +120,32 @@ final class ReleaseRoutes {
     private CompletableFuture<HttpResponse> release(
             Call call, Function<ReleaseRequest, CompletableFuture<SchedulerApi.StartedRelease>> start) {
         AppRequests requests = new AppRequests(call.additions(scheduler));
-        ReleaseRequest wanted = requests.release(call.body(requests), UnsupportedPods::check);
+        ReleaseRequest wanted =
+                requests.release(call.body(requests), UnsupportedPods::check).with(choices(call));
         Unsupported.check(wanted.jobs().stream().map(ReleaseJob::given).toList());
         Warnings warnings = Warnings.of(
                         requests, wanted.apps(), scheduler.snapshot().root())
                 .and(wanted.pods(), scheduler.snapshot().root());
         return start.apply(wanted).thenApply(started -> warnings.on(answer(started), started.deployment()));
+    }
+
+    private static ReleaseRequest.Choices choices(Call call) {
+        Set<PathId> absent = Stream.of(
+                        call.request().query().first("absent").orElse("").split(","))
+                .filter(id -> !id.isEmpty())
+                .map(PathId::absolute)
+                .collect(Collectors.toSet());
+        return new ReleaseRequest.Choices(
+                onNewCommit(call), call.flag("strict", false), absent, call.flag("removes", false));
+    }
+
+    private static ReleaseRequest.OnNewCommit onNewCommit(Call call) {
+        String text = call.request().query().first("onNewCommit").orElse("auto");
+        return Stream.of(ReleaseRequest.OnNewCommit.values())
+                .filter(choice -> choice.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> new ApiError(
+                        400, "The parameter onNewCommit is '" + text + "'; expected auto, replace or keep."));
     }
 
     HttpResponse.Full answer(SchedulerApi.StartedRelease started) {

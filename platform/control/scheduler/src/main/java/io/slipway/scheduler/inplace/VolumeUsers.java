@@ -111,8 +111,13 @@ public final class VolumeUsers {
     public List<RunSpec> definitions(VolumeLocation volume) {
         return candidates(volume)
                 .flatMap(id -> core.runSpec(id).stream())
-                .filter(spec -> owns(spec, volume) || mounts(DataUse.of(spec), volume))
+                .filter(spec -> uses(spec, volume))
                 .toList();
+    }
+
+    /** Whether a definition mounts the volume. */
+    public static boolean uses(RunSpec spec, VolumeLocation volume) {
+        return owns(spec, volume) || mounts(DataUse.of(spec), volume);
     }
 
     /** Whether another definition uses a named volume of this one, also one that does not exist yet. Any thread. */

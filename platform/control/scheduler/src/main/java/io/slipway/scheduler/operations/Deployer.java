@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,10 +107,14 @@ public final class Deployer {
         Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
         review(proposal.root(), options);
         builder.inPlace().check(proposal.changes());
-        new DataChecks(core, builder.data().users(), proposal.root()).check(proposal.changes(), options.review());
+        List<String> ofData = new DataChecks(core, builder.data().users(), proposal.root())
+                .check(proposal.changes(), scope.wipe(), options.review());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
         Deployment plan = Orphans.ending(plan(proposal, order), scope.orphans(), core);
-        List<String> remarks = Remarks.on(scope.named(), proposal.index(), REMARKS_MAX);
+        List<String> remarks = Stream.concat(
+                        ofData.stream(), Remarks.on(scope.named(), proposal.index(), REMARKS_MAX).stream())
+                .limit(REMARKS_MAX)
+                .toList();
         if (options.dryRun()) {
             return Decision.reply(
                     new SchedulerApi.Deployment(null, version, plan.describe(), scope.created(), remarks));

@@ -25,6 +25,7 @@ import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tags.TagResolver;
+import io.slipway.scheduler.volume.DataChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,9 @@ public final class ReleaseStart {
         check(jobs, options);
         List<String> warnings = new ArrayList<>(target.warnings());
         warnings.addAll(new HostCheck(core.root(), proposal.root(), request.ids(), proxies.edges())
-                .warnings(options.review(), options.dryRun()));
+                .warnings(options.review(), request.choices().strict(), options.dryRun()));
+        warnings.addAll(
+                new DataChecks(core, builder.data().users(), proposal.root()).checkAbsent(changes, request.choices()));
         SchedulerApi.Deployment deployment = StagedRequests.warned(
                 operations.release(request, target, options).reply(), policy, changes);
         String deploymentId = deployment.id();

@@ -7,6 +7,7 @@ import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.template.ContainerTemplate;
 import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.scheduler.app.Versions;
 import io.slipway.scheduler.journal.Entry;
@@ -21,9 +22,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which apps of a release get new tasks, by comparing what would run with what does. Both the deployment and
@@ -31,6 +35,8 @@ import java.util.stream.Collectors;
  */
 final class ReleaseTarget {
     private static final String COMPOSE_LABEL = "SLIPWAY_COMPOSE_SERVICE";
+
+    private static final Pattern DOWNLOADER = Pattern.compile("\\b(curl|wget|git\\s+(clone|fetch|pull))\\b");
 
     private final SchedulerCore core;
     private final ReleaseRequest request;
@@ -162,13 +168,23 @@ final class ReleaseTarget {
         RunSpec before = change.before();
         RunSpec after = change.after();
         boolean staged = request.policy().staging() != null;
-        if (before == null
-                || isComposed(after)
-                || (staged && request.ids().size() > 1 && (anyRestarts || stopsFirst(after)))) {
+        if (before == null) {
             return;
         }
         Predicate<String> isNew = label -> after.labels().containsKey(label)
                 && !Objects.equals(after.labels().get(label), before.labels().get(label));
+        Optional<String> unknown =
+                Stream.of(ReleaseLabels.COMMIT, ReleaseLabels.BUILD).anyMatch(isNew)
+                        ? mayRunOtherCode(after)
+                        : Optional.empty();
+        if (staged && request.ids().size() > 1 && stopsFirst(after)) {
+            unknown.ifPresent(why -> warnings.add(
+                    after.id() + " cannot run in two versions, so only a rolling release replaces its tasks: " + why));
+            return;
+        } else if (isComposed(after) || (staged && request.ids().size() > 1 && anyRestarts)) {
+            unknown.ifPresent(reasons(after.id())::add);
+            return;
+        }
         Set<String> fetched = fetched(after);
         boolean fetches = !fetched.isEmpty();
         boolean onlyCommit = isNew.test(ReleaseLabels.COMMIT) && !after.labels().containsKey(ReleaseLabels.ARTIFACT);
@@ -182,10 +198,30 @@ final class ReleaseTarget {
             reasons(after.id()).add("this build may have a new image");
         } else if (onlyCommit && jobs.stream().anyMatch(job -> !Collections.disjoint(fetched(job.app()), fetched))) {
             reasons(after.id()).add("a job of this build fetches the same file, which may be new");
-        } else if (onlyCommit && fetches && !anyRestarts) {
-            warnings.add(after.id() + " keeps its tasks, because only the commit is new. If this build has changed a"
-                    + " file that it fetches, pass --artifact, or put the version into the file's address");
+        } else {
+            unknown.ifPresent(reasons(after.id())::add);
         }
+    }
+
+    /** Why a new commit replaces the tasks of an app whose definition and images are the same; empty if they stay. */
+    private Optional<String> mayRunOtherCode(RunSpec spec) {
+        List<ContainerTemplate> tasks = TaskTemplate.of(spec).containers();
+        if (request.choices().onNewCommit() == ReleaseRequest.OnNewCommit.REPLACE) {
+            return Optional.of("the build is new");
+        } else if (request.choices().onNewCommit() == ReleaseRequest.OnNewCommit.KEEP || isComposed(spec)) {
+            return Optional.empty();
+        } else if (tasks.stream().map(ContainerTemplate::program).anyMatch(ReleaseTarget::downloadsUnchecked)) {
+            return Optional.of("the build is new, and it downloads a file without a checksum");
+        }
+        return Optional.of("the build is new, and it has no image")
+                .filter(any -> request.ids().size() == 1 && tasks.stream().anyMatch(task -> task.image() == null));
+    }
+
+    private static boolean downloadsUnchecked(ContainerTemplate.Program program) {
+        return program.fetch().stream().anyMatch(file -> file.sha256() == null)
+                || DOWNLOADER
+                        .matcher(program.value() + " " + String.join(" ", program.arguments()))
+                        .find();
     }
 
     private static Set<String> fetched(RunSpec spec) {

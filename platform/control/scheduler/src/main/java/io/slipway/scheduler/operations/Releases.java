@@ -174,7 +174,7 @@ public final class Releases {
         });
         List<ReleaseJob> jobs =
                 release.plan().jobs().stream().map(PlannedJob::again).toList();
-        return new ReleaseRequest(apps, pods, release.plan().policy(), Map.of(), jobs);
+        return new ReleaseRequest(apps, pods, release.plan().policy(), Map.of()).withJobs(jobs);
     }
 
     /**

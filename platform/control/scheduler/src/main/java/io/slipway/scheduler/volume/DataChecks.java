@@ -4,39 +4,49 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
-import io.slipway.marathonapi.NamedVolume;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
-import io.slipway.marathonapi.template.MountTemplate;
-import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.placement.VolumeGuests;
 import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.state.SchedulerCore;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a change of definitions after which an app would have an empty volume in place of its data, or never start.
  */
 public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
-    /** @throws ApiError with the cause and the remedy */
-    public void check(GroupChanges changes, ChangeReview review) {
-        List<RunSpec> changed = changes.apps().stream()
-                .flatMap(change -> Stream.ofNullable(change.after()))
-                .filter(app -> app.isResident() || !DataUse.of(app).equals(DataUse.NONE))
+    /**
+     * Returns the warnings.
+     *
+     * @param wiped the apps whose data the change deletes
+     * @throws ApiError with the cause and the remedy
+     */
+    public List<String> check(GroupChanges changes, Set<PathId> wiped, ChangeReview review) {
+        List<RunSpec> changed = withData(changes);
+        List<RunSpec> earlier = changes.apps().stream()
+                .flatMap(change -> Stream.ofNullable(change.before()))
+                .filter(app -> !wiped.contains(app.id()))
                 .toList();
+        Predicate<VolumeLocation> used = used(changes, Set.of());
+        List<String> warnings = new ArrayList<>();
         for (RunSpec app : changed) {
             Optional<RunSpec> before = core.runSpec(app.id());
             oneWriter(app, changed);
             if (before.filter(app::hasSameConfigAs).isEmpty()) {
-                sameData(before, app);
+                volumes()
+                        .atSamePath(before, app)
+                        .or(() -> volumes().beside(before, app, earlier, used))
+                        .ifPresent(DataChecks::refuse);
+                volumes().besideOrphan(before, app, used).ifPresent(warnings::add);
                 List<VolumeLocation> named = DataUse.of(app).named().keySet().stream()
                         .flatMap(name -> core.volumeTable().named(name).stream())
                         .toList();
@@ -45,6 +55,44 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                 neighbours(app, named).forEach(review::checkVolumesOf);
             }
         }
+        return warnings;
+    }
+
+    /** The same for a release, which removes no app itself: those that have left its files count as removed. */
+    public List<String> checkAbsent(GroupChanges changes, ReleaseRequest.Choices choices) {
+        List<RunSpec> absent = choices.absent().stream()
+                .sorted()
+                .flatMap(id -> after.runSpec(id).stream())
+                .toList();
+        List<String> found = (absent.isEmpty() ? List.<RunSpec>of() : withData(changes))
+                .stream()
+                        .flatMap(app ->
+                                volumes()
+                                        .beside(core.runSpec(app.id()), app, absent, used(changes, choices.absent()))
+                                        .stream())
+                        .toList();
+        found.stream().filter(any -> choices.strict() || choices.removes()).forEach(DataChecks::refuse);
+        return found;
+    }
+
+    private static List<RunSpec> withData(GroupChanges changes) {
+        return changes.apps().stream()
+                .flatMap(change -> Stream.ofNullable(change.after()))
+                .filter(app -> app.isResident() || !DataUse.of(app).equals(DataUse.NONE))
+                .toList();
+    }
+
+    private EmptyVolumes volumes() {
+        return new EmptyVolumes(core.volumeTable()::named, core::volumes, core.volumeTable()::kept);
+    }
+
+    /** Whether an app, pod or job has a volume after the change. */
+    private Predicate<VolumeLocation> used(GroupChanges changes, Set<PathId> absent) {
+        return volume -> !users.jobs(volume).isEmpty()
+                || Stream.concat(users.definitions(volume).stream(), withData(changes).stream())
+                        .filter(app -> !absent.contains(app.id()))
+                        .flatMap(app -> after.runSpec(app.id()).stream())
+                        .anyMatch(app -> VolumeUsers.uses(app, volume));
     }
 
     /** Those that this request changes are reviewed as changes. */
@@ -88,71 +136,7 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
         }
     }
 
-    private void sameData(Optional<RunSpec> before, RunSpec app) {
-        Map<String, Mounted> now = mounts(app);
-        Map<String, VolumeLocation> had = new TreeMap<>();
-        core.volumes(app.id()).forEach(own -> had.put(own.containerPath(), own));
-        before.map(this::mounts)
-                .orElse(Map.of())
-                .forEach((path, mount) -> mount.volume.ifPresent(volume -> had.put(path, volume)));
-        DataUse.of(app)
-                .ownNames()
-                .forEach((path, name) -> core.volumeTable().named(name).ifPresent(volume -> had.put(path, volume)));
-        now.forEach((path, mount) -> {
-            VolumeLocation earlier = had.get(path);
-            if (earlier == null
-                    || mount.volume.isPresent()
-                    || (mount.name == null && earlier.name() == null)
-                    || now.values().stream().anyMatch(other -> other.volume.equals(Optional.of(earlier)))) {
-                return;
-            }
-            refuse(app.id() + " would have an empty volume at " + path + ", where its data is " + earlier.title() + ". "
-                    + (mount.name == null
-                            ? "Mount that with 'named: {name: " + earlier.title() + "}'"
-                            : "Keep the data with \"slipway volume rename '" + earlier.title() + "' " + mount.name
-                                    + "\", or start without it with 'slipway volume create " + mount.name + "'"));
-        });
-    }
-
-    /** A mount, with the name that it asks for, and the volume on record that it gets. */
-    private record Mounted(@Nullable String name, Optional<VolumeLocation> volume) {}
-
-    private Map<String, Mounted> mounts(RunSpec app) {
-        Map<String, Mounted> all = new TreeMap<>();
-        for (MountTemplate mount : TaskTemplate.of(app).containers().stream()
-                .flatMap(one -> one.mounts().stream())
-                .toList()) {
-            if (mount.source() instanceof MountTemplate.Named named) {
-                String name =
-                        NamedVolume.fullName(app.id().parent(), named.volume().name());
-                all.put(mount.path(), new Mounted(name, core.volumeTable().named(name)));
-            } else if (mount.source() instanceof MountTemplate.External external
-                    && DataUse.of(app).engineVolumes().contains(external.name())) {
-                all.put(
-                        mount.path(),
-                        new Mounted(
-                                null,
-                                core.volumeTable().kept().stream()
-                                        .filter(one -> external.name().equals(one.engine()))
-                                        .findFirst()));
-            } else if (mount.source() instanceof MountTemplate.Persistent) {
-                all.put(mount.path(), own(app, mount.path()));
-            } else if (mount.source() instanceof MountTemplate.Shared ofPod && ofPod.persistent()) {
-                all.put(mount.path(), own(app, ofPod.name()));
-            }
-        }
-        return all;
-    }
-
-    private Mounted own(RunSpec app, String path) {
-        return new Mounted(
-                null,
-                core.volumes(app.id()).stream()
-                        .filter(one -> one.containerPath().equals(path))
-                        .findFirst());
-    }
-
-    private static void refuse(String why) {
+    static void refuse(String why) {
         throw ValidationFailure.notValid("/", why + ".");
     }
 }

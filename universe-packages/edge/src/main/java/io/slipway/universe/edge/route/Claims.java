@@ -35,7 +35,8 @@ final class Claims {
         }
         contested.put(claim, owner);
         problems.put(
-                route.service() + " does not get " + claim + ": " + owner + " has it; change the labels of one of them",
+                route.service() + " does not get " + claim + ": " + owner
+                        + " has it; it moves when that one is removed or gives it up",
                 version.id());
         return false;
     }

@@ -115,7 +115,8 @@ class RoutePlannerTest {
         assertThat(both.all()).extracting(Route::port).containsExactly(0, 1000);
         assertThat(both.problems())
                 .hasSize(2)
-                .contains("/another does not get shop.example: /web has it; change the labels of one of them");
+                .contains(
+                        "/another does not get shop.example: /web has it; it moves when that one is removed or gives it up");
         assertThat(both.faults().values()).containsOnly("/another");
         assertThat(plan(Routes.first(both.contested()), later, first)).isEqualTo(both);
         assertThat(plan(both, later).all().get(0).rules()).hasSize(2);

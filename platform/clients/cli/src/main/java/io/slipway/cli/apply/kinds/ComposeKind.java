@@ -125,8 +125,11 @@ final class ComposeKind extends ObjectKind {
             }
         }
         boolean same = cluster.notes(object.key()).get(STATE).text("").equals(state(object));
+        cluster.releaser.use(Json.MISSING);
+        List<Json> services = Releaser.members(wanted(object, Json.MISSING));
         if (same
                 && notes.isEmpty()
+                && cluster.releaser.withBuild(services).equals(services)
                 && cluster.recorded(object.key())
                         .filter(item -> item.state().equals("applied"))
                         .isPresent()) {
@@ -155,7 +158,7 @@ final class ComposeKind extends ObjectKind {
         List<String> notes = new ArrayList<>();
         ReleasePolicy policy = cluster.releaser.use(Json.MISSING);
         for (ReleasePlan.AppChange change : cluster.releaser
-                .preview(List.copyOf(apps.values()), policy, cluster.apps())
+                .preview(cluster.releaser.withBuild(List.copyOf(apps.values())), policy, cluster.apps())
                 .changes()) {
             Step one = WorkloadKind.step(cluster, object, Objects.requireNonNull(apps.get(change.id())), change);
             before.put(PartKind.name(change.id()), Json.object(one.before().fields()));

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,23 +55,15 @@ record Succession(Cluster cluster) {
         }
     }
 
-    /** A persistent volume belongs to the id, so a renamed app starts without its data. */
-    void warnOfEmptyVolume(Declared object) {
-        for (String id : cluster.apps().containsKey(object.id()) ? Set.<String>of() : cluster.left.keySet()) {
-            App earlier = cluster.apps().get(id);
-            if (earlier != null && !Collections.disjoint(persistent(earlier.json()), persistent(object.json()))) {
-                cluster.warn(
-                        object.placed("it starts with an empty volume, and " + id + " has left the files with its data;"
-                                + " to keep that, first give it a name with 'slipway volume rename'"));
-            }
-        }
-    }
-
-    private static List<String> persistent(Json app) {
-        return app.at("container", "volumes").items().stream()
-                .filter(volume -> volume.get("persistent").isObject())
-                .map(volume -> volume.get("containerPath").text(""))
-                .toList();
+    /** Tells the next releases which apps have left the files, so that none leaves their data behind. */
+    void announce() {
+        cluster.releaser
+                .options()
+                .absent(
+                        cluster.left.keySet().stream()
+                                .flatMap(id -> Stream.ofNullable(cluster.apps().get(id)))
+                                .toList(),
+                        cluster.prunes);
     }
 
     /** The names of those that only one app at a time can have. */

@@ -35,7 +35,7 @@ final class WorkloadKind extends ObjectKind {
     private static final int COMPARED_AT_ONCE = 1000;
     private static final int RELEASED_AT_ONCE = 50;
     private static final ReleasePolicy PLAIN =
-            new ReleasePolicy("rolling", false, Duration.ofMinutes(10), 3, Duration.ZERO);
+            new ReleasePolicy("rolling", false, Duration.ofMinutes(10), 3, Duration.ZERO).onNewCommit("replace");
 
     WorkloadKind(Cluster cluster) {
         super("app", cluster);
@@ -92,6 +92,7 @@ final class WorkloadKind extends ObjectKind {
     public List<Step> plan(List<Declared> objects, List<String> errors) {
         List<Step> steps = new ArrayList<>();
         List<Declared> batch = new ArrayList<>();
+        new Succession(cluster).announce();
         for (List<Declared> file : files(objects.stream())) {
             file.forEach(one -> check(one, errors));
             batch.addAll(file);
@@ -122,7 +123,7 @@ final class WorkloadKind extends ObjectKind {
                     .forEach(one ->
                             cluster.requireSecret(object, one.get("source").text("")));
             new Succession(cluster).refuseSecondWriter(object);
-            new Succession(cluster).warnOfEmptyVolume(object);
+
         } catch (CommandException e) {
             errors.add(String.valueOf(e.getMessage()));
         }
@@ -136,7 +137,8 @@ final class WorkloadKind extends ObjectKind {
     /** Returns whether the cluster accepts them. A refusal of many files is traced to its causes by halving them. */
     private boolean compare(List<Declared> batch, List<Step> steps, List<String> errors) {
         try {
-            ReleasePlan plan = cluster.releaser.preview(members(batch), PLAIN, cluster.apps());
+            ReleasePlan plan = cluster.releaser.preview(
+                    compared(batch), cluster.releaser.options().completed(PLAIN), cluster.apps());
 
             Map<String, ReleasePlan.AppChange> changes = new HashMap<>();
             plan.changes().forEach(change -> changes.put(change.id(), change));
@@ -167,6 +169,17 @@ final class WorkloadKind extends ObjectKind {
             }
             return first && second && e.status() == 413;
         }
+    }
+
+    /** Only those that a new commit replaces have its labels. */
+    private List<Json> compared(List<Declared> batch) {
+        List<Json> all = new ArrayList<>();
+        for (List<Declared> file : byFile(batch.stream())) {
+            cluster.releaser.use(Json.object()
+                    .with("onNewCommit", file.get(0).file().release().get("onNewCommit")));
+            all.addAll(cluster.releaser.withBuild(members(file)));
+        }
+        return all;
     }
 
     /** Outside a dry run, the release itself prints its warnings. */
@@ -268,6 +281,7 @@ final class WorkloadKind extends ObjectKind {
         Map<String, Step> open =
                 steps.stream().collect(Collectors.toMap(step -> step.object().key(), step -> step));
         Map<ReleasePolicy, List<Declared>> shared = new HashMap<>();
+        new Succession(cluster).announce();
         List<List<Declared>> releases = new ArrayList<>();
         for (List<Declared> file :
                 files(steps.stream().filter(step -> step.action().changes()).map(Step::object))) {
