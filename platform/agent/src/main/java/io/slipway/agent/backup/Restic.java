@@ -28,7 +28,7 @@ record Restic(ResticShell shell) {
         set -- backup --json --host slipway --tag slipway --tag "root=$(%4$s .)" "$@"
         restic "$@" .
         code=$?
-        if [ $code = 1 ] && grep -q 'snapshot is empty$' "$scratch/errors" &&
+        if [ $code = 1 ] && grep -q 'snapshot is empty' "$scratch/errors" &&
             ! grep -q '"error"' "$scratch/errors"; then
           echo | restic "$@" --tag empty --stdin
           code=$?
@@ -65,7 +65,8 @@ record Restic(ResticShell shell) {
     Optional<List<ResticSnapshot>> snapshots() throws IOException {
         ResticShell.Result result = TimeLimit.of(
                 LIST_LIMIT,
-                "the location of the backups does not answer",
+                shell::refusal,
+                () -> "the location of the backups does not answer" + shell.lastError(),
                 () -> shell.restic(List.of("snapshots", "--no-lock", "--json")));
         if (result.code() != 0 && NO_REPOSITORY.matcher(result.errors()).find()) {
             return Optional.empty();

@@ -1,6 +1,8 @@
 package io.slipway.agent.backup;
 
 import io.slipway.agent.staging.FileTools;
+import io.slipway.json.Json;
+import io.slipway.json.JsonException;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +26,10 @@ import java.util.stream.Collectors;
 final class ResticShell implements AutoCloseable {
     private static final int MESSAGE_MAX = 500;
     private static final String INHERITED = "(?i)(https?|no)_proxy|AWS_\\w+";
+
+    /** How S3 services refuse a key. restic 0.14 ends then; later versions try again for 15 minutes. */
+    private static final Pattern REFUSED_KEY = Pattern.compile("(?i)access denied|access key id you provided"
+            + "|signature we calculated|token (has expired|is malformed|included in the request is invalid)");
 
     /** The output goes to files, because a thread that reads from a pipe cannot be interrupted. */
     private static final String START = """
@@ -45,11 +52,35 @@ final class ResticShell implements AutoCloseable {
     record Result(int code, String out, String errors) {
         String orFail() throws IOException {
             if (code != 0) {
-                String text = errors.strip().replaceAll("\\s*\\R\\s*", "; ");
-                throw new IOException("restic has ended with " + code + ": "
-                        + text.substring(0, Math.min(text.length(), MESSAGE_MAX)));
+                throw new IOException(
+                        keyRefusal(errors).orElseGet(() -> "restic has ended with " + code + ": " + inOneLine(errors)));
             }
             return out;
+        }
+    }
+
+    private static String inOneLine(String errors) {
+        String text = errors.strip().replaceAll("\\s*\\R\\s*", "; ");
+        return text.substring(0, Math.min(text.length(), MESSAGE_MAX));
+    }
+
+    private static Optional<String> keyRefusal(String errors) {
+        return errors.lines()
+                .filter(REFUSED_KEY.asPredicate())
+                .findFirst()
+                .map(line -> "the location of the backups refuses the S3 key (restic: " + inOneLine(line)
+                        + "); check its rights, or set another with"
+                        + " 'slipway backup schedule --s3-credentials-file FILE'");
+    }
+
+    /** Since restic 0.18, {@code --json} also wraps the last message. */
+    private static String unwrapped(String line) {
+        try {
+            return line.contains("\"exit_error\"")
+                    ? Json.parse(line).path("message").asText(line)
+                    : line;
+        } catch (JsonException e) {
+            return line;
         }
     }
 
@@ -134,7 +165,33 @@ final class ResticShell implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of("sh", "-c", START + enter + script, scratch.toString()));
         command.addAll(arguments);
         FileTools.Exit exit = tools.read(folder, command, OutputStream.nullOutputStream());
-        return new Result(exit.code(), text("out"), exit.errors() + text("errors"));
+        return new Result(exit.code(), text("out"), exit.errors() + errors());
+    }
+
+    private String errors() throws IOException {
+        return text("errors").lines().map(line -> unwrapped(line) + "\n").collect(Collectors.joining());
+    }
+
+    private String errorsSoFar() {
+        try {
+            return errors();
+        } catch (IOException e) {
+            return ""; // it was closed meanwhile
+        }
+    }
+
+    /** Why the running script cannot succeed, if its S3 key is refused. Any thread. */
+    Optional<String> refusal() {
+        return keyRefusal(errorsSoFar());
+    }
+
+    /** The last complaint of the running script, as an addition to a message. Any thread. */
+    String lastError() {
+        return errorsSoFar()
+                .lines()
+                .reduce((earlier, later) -> later)
+                .map(line -> " (restic: " + inOneLine(line) + ")")
+                .orElse("");
     }
 
     private String text(String name) throws IOException {

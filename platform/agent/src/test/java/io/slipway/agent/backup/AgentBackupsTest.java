@@ -8,6 +8,7 @@ import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Commands;
+import io.slipway.testing.Minio;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SlowTest;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +38,12 @@ class AgentBackupsTest {
         volume = Files.createDirectory(folder.resolve("db#[data]"));
         Files.createFile(Files.createDirectory(folder.resolve("store")).resolve("slipway-0a1b2c3d.backup"));
         repository = new BackupCalls.Repository(location("store"), "volumes/db", "it's secret");
-        backups = agent(System.getenv("PATH"));
+        backups = agent(programs());
+    }
+
+    /** Where the agent looks for restic. */
+    String programs() {
+        return System.getenv("PATH");
     }
 
     private BackupCalls.Location location(String name) {
@@ -100,6 +107,37 @@ class AgentBackupsTest {
                 "for pack in data/*/*; do chmod u+w $pack; head -c $(stat -c %s $pack) /dev/zero >$pack; done");
         assertThatThrownBy(() -> restore(3)).hasMessageContaining("restic has ended with 1");
         assertThat(folder.resolve("work/scratch")).isEmptyDirectory();
+    }
+
+    @Test
+    @SlowTest
+    void savesAVolumeWithOnlyExcludedFiles() throws Exception {
+        Files.createFile(volume.resolve("cache"));
+        assertThat(take(List.of(), "cache").snapshot().number()).isEqualTo(1);
+    }
+
+    @Test
+    @SlowTest
+    @Needs(Need.MINIO)
+    void aWrongS3KeyIsNoOutage() throws IOException {
+        try (Minio minio = new Minio(folder.resolve("minio"))) {
+            Function<String, BackupCalls.Repository> with = key -> new BackupCalls.Repository(
+                    new BackupCalls.Location("s3://backups", minio.endpoint(), "us-east-1", key, "", ""), "db", "x");
+            assertThat(backups.snapshots(with.apply(Minio.CREDENTIALS)).snapshots())
+                    .isEmpty();
+            for (String key : List.of("former:the:secret", "tester:changed")) {
+                assertThatThrownBy(() -> backups.snapshots(with.apply(key)))
+                        .hasMessageContainingAll("refuses the S3 key", "backup schedule --s3-credentials-file");
+            }
+        }
+    }
+
+    @Test
+    void aFailureIsToldInResticsWords() throws IOException {
+        Files.writeString(Files.createDirectories(Path.of(repository.url())).resolve("config"), "x".repeat(200));
+        Files.createDirectory(Path.of(repository.url(), "keys"));
+        assertThatThrownBy(() -> backups.snapshots(repository))
+                .hasMessageMatching("restic has ended with \\d+: Fatal: wrong password or no key found");
     }
 
     @Test

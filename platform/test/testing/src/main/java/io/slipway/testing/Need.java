@@ -62,6 +62,7 @@ public enum Need {
                     + " grpcio-status zstandard)",
             "ls \"$HOME\"/.cache/pyspark-4.1.2/conda-meta/grpcio-status-* >/dev/null 2>&1"),
     RESTIC("restic (apt-get install restic)", programs("restic")),
+    RESTIC_OF_DEBIAN_13("restic 0.18 (.ci/restic)", "\"$HOME/.cache/restic-0.18/usr/bin/restic\" version"),
     RSYSLOG("rsyslog (apt-get install rsyslog)", programs("/usr/sbin/rsyslogd")),
     SHOP_IMAGES(
             "programs for images (apt-get install nginx-light postgresql-15 python3-pip python3-pg8000 python3-redis)",
