@@ -33,7 +33,12 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -83,6 +88,7 @@ public final class Bucket implements AutoCloseable {
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(override -> override.defaultProfileFile(
                                 ProfileFile.aggregator().build())
+                        .addExecutionInterceptor(new Checksums())
                         .apiCallTimeout(callLimit))
                 .httpClientBuilder(http())
                 // Many stores know neither the newer checksums nor chunks.
@@ -96,6 +102,25 @@ public final class Bucket implements AutoCloseable {
             builder.endpointOverride(URI.create(access.endpoint()));
         }
         this.client = builder.build();
+    }
+
+    /** Gives each upload its MD5, which buckets with Object Lock require. */
+    private static final class Checksums implements ExecutionInterceptor {
+        @Override
+        public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+            SdkHttpRequest request = context.httpRequest();
+            if (request.method() != SdkHttpMethod.PUT || context.requestBody().isEmpty()) {
+                return request;
+            }
+            try (InputStream content =
+                    context.requestBody().get().contentStreamProvider().newStream()) {
+                return request.toBuilder()
+                        .putHeader("Content-MD5", Md5Utils.md5AsBase64(content))
+                        .build();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     /** The client closes it. */
@@ -164,14 +189,10 @@ public final class Bucket implements AutoCloseable {
 
     /** Writes a small file. */
     public void put(String name, byte[] content) {
-        // Buckets with object lock require the MD5.
         Object unused = call(
                 "write to",
                 () -> client.putObject(
-                        request -> request.bucket(access.bucket())
-                                .key(key(name))
-                                .contentMD5(Md5Utils.md5AsBase64(content)),
-                        RequestBody.fromBytes(content)));
+                        request -> request.bucket(access.bucket()).key(key(name)), RequestBody.fromBytes(content)));
     }
 
     /** Copies a local file, in parts if it is larger than {@code partBytes}. */

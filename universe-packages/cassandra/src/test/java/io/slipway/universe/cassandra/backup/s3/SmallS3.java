@@ -10,6 +10,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An S3 server in memory with one bucket, which checks the key and the checksum of each request. */
+/** An S3 server in memory with one bucket, which checks keys and checksums as one with Object Lock does. */
 final class SmallS3 implements AutoCloseable {
     private static final int KEYS_PER_PAGE = 2;
 
@@ -60,6 +61,11 @@ final class SmallS3 implements AutoCloseable {
             send(exchange, 404, error("NoSuchBucket"));
         } else if (body.length > 0 && !sha256(body).equals(checksum)) {
             send(exchange, 400, error("XAmzContentSHA256Mismatch"));
+        } else if (exchange.getRequestMethod().equals("PUT")
+                && !Base64.getEncoder()
+                        .encodeToString(digest("MD5", body))
+                        .equals(exchange.getRequestHeaders().getFirst("Content-MD5"))) {
+            send(exchange, 400, error("InvalidDigest"));
         } else {
             String key = path.substring(Math.min(path.length(), bucket.length() + 2));
             answer(exchange, key, query(exchange.getRequestURI().getRawQuery()), body);
@@ -151,8 +157,12 @@ final class SmallS3 implements AutoCloseable {
     }
 
     private static String sha256(byte[] bytes) {
+        return HexFormat.of().formatHex(digest("SHA-256", bytes));
+    }
+
+    private static byte[] digest(String algorithm, byte[] bytes) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            return MessageDigest.getInstance(algorithm).digest(bytes);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
