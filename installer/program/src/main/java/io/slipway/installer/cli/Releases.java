@@ -25,6 +25,7 @@ final class Releases {
     private final StateFolder state;
     private final Function<Path, ReleaseArchive> archives;
     private final Supplier<ReleaseArchive> offered;
+    private Optional<ReleaseArchive> substitute = Optional.empty();
 
     /** @param offered the release for the first deployment */
     Releases(StateFolder state, Function<Path, ReleaseArchive> archives, Supplier<ReleaseArchive> offered) {
@@ -49,7 +50,12 @@ final class Releases {
 
     /** The archive of the current release. The first deployment sets it, upgrades change it. */
     ReleaseArchive expected() {
-        return saved(CURRENT).orElseGet(offered);
+        return substitute.filter(any -> isLost()).or(() -> saved(CURRENT)).orElseGet(offered);
+    }
+
+    /** For this run, an archive takes the place of the lost one. Only {@link #restoring} saves that. */
+    void substitute(ReleaseArchive release) {
+        substitute = Optional.of(release);
     }
 
     /** Whether the archive of the current release is missing, as in a folder that came from a backup. */

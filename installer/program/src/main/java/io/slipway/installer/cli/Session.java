@@ -64,6 +64,7 @@ final class Session implements AutoCloseable {
     private final TunnelledCluster cluster;
     private final SharedState shared;
     private final NetworkSetup network;
+    private final Releases releases;
     private @Nullable Boolean secured;
     private @Nullable Credentials credentials;
 
@@ -73,6 +74,7 @@ final class Session implements AutoCloseable {
         this.inventory = inventory;
         this.state = state;
         this.fleet = fleet;
+        this.releases = new Releases(state, archives()::of, this::offered);
         this.shared =
                 new SharedState(fleet, sharingHosts(inventory, state), state, context.user(), context.terminal()::note);
         this.cluster = new TunnelledCluster(fleet, inventory.ports().frontDoor(), this::credentials, context.clock());
@@ -188,6 +190,7 @@ final class Session implements AutoCloseable {
             note("note: the archive of release " + known + " is lost; all hosts get "
                     + found.id().id());
         }
+        releases.substitute(found);
         return found;
     }
 
@@ -198,7 +201,7 @@ final class Session implements AutoCloseable {
 
     /** The current and the previous release. */
     Releases releases() {
-        return new Releases(state, archives()::of, this::offered);
+        return releases;
     }
 
     /** All hosts run the current release: older archives are deleted. */
