@@ -12,6 +12,7 @@ import io.slipway.cli.command.S3Options;
 import io.slipway.cli.terminal.Format;
 import io.slipway.installer.inventory.RecoveredYaml;
 import io.slipway.installer.rollout.MasterRestore;
+import io.slipway.installer.rollout.RestoredSchedule;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.steps.Ownership;
 import io.slipway.runtime.files.WholeFile;
@@ -74,6 +75,11 @@ abstract class RecoveryCommand extends HostsCommand {
 
     final boolean namesBackup() {
         return !backupName.isEmpty() || !from.isEmpty();
+    }
+
+    /** How the options reach the backups. */
+    final RestoredSchedule givenAccess() {
+        return new RestoredSchedule(from, s3.fields());
     }
 
     final Optional<BackupKey> key() {

@@ -115,7 +115,8 @@ final class RestoreCommand extends RecoveryCommand {
                             described,
                             runMissedJobs,
                             replacedAgents(session),
-                            chosen.epoch()));
+                            chosen.epoch(),
+                            givenAccess()));
             restore.check(force);
             List<String> hosts = session.inventory().masters().stream()
                     .map(HostSpec::address)

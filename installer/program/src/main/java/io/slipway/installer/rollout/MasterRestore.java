@@ -56,6 +56,7 @@ public final class MasterRestore {
      * @param allAgents whether the inventory is known to have the agents that joined after the backup
      * @param replacedAgents those that the operator has taken out of the inventory
      * @param epoch the highest in the backup location
+     * @param schedule how the backup was reached
      */
     public record Order(
             byte[] backup,
@@ -63,7 +64,8 @@ public final class MasterRestore {
             boolean allAgents,
             boolean runMissedJobs,
             List<HostSpec> replacedAgents,
-            long epoch) {}
+            long epoch,
+            RestoredSchedule schedule) {}
 
     /** Looks at the old and the new masters' hosts. */
     public MasterRestore(MasterReplacement.Setting cluster, Rollout rollout, Order order) {
@@ -216,6 +218,7 @@ public final class MasterRestore {
         work.throwIfMasterFailed("no agent was restarted");
         awaitLeader(leader);
         notes.addAll(lostAgents.markGone(first));
+        notes.addAll(order.schedule().update(cluster.cluster().at(first).backups()));
         if (!unreached().isEmpty()) {
             notes.add(fateOfUnreached());
         }

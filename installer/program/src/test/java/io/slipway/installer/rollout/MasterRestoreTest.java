@@ -3,6 +3,7 @@ package io.slipway.installer.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
 import io.slipway.installer.release.ReleaseArchive;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +39,7 @@ class MasterRestoreTest {
     private final ScriptedMaster master =
             new ScriptedMaster().with("a1", "slaves").members("m-m1");
     private List<HostSpec> replaced = List.of();
+    private RestoredSchedule access = new RestoredSchedule("", Map.of());
     private FolderCluster cluster;
     private ReleaseArchive release;
 
@@ -65,7 +68,7 @@ class MasterRestoreTest {
                 setting(yaml),
                 cluster.rollout(FolderCluster.inventory(yaml), release),
                 new MasterRestore.Order(
-                        "backup".getBytes(StandardCharsets.UTF_8), Set.of("m1"), true, false, replaced, 0));
+                        "backup".getBytes(StandardCharsets.UTF_8), Set.of("m1"), true, false, replaced, 0, access));
         restore.check(force);
         return restore.run(() -> {});
     }
@@ -159,5 +162,16 @@ class MasterRestoreTest {
         assertThat(LostAgents.adviceOnVolumes(setting(ONE)).orElseThrow())
                 .contains("1 volume,")
                 .endsWith("slipway volume recover --lost");
+    }
+
+    @Test
+    void theScheduleTakesTheS3KeyOfTheRestore() throws IOException {
+        Files.delete(cluster.machine("m1").known().resolve("active-slipway-master.service"));
+        master.backupsTo = "s3://backups/prod";
+        master.validKeys = List.of("new:key");
+        access = new RestoredSchedule("s3://backups/prod/", Map.of("s3Credentials", Json.of("new:key")));
+
+        assertThat(restore(ONE, false)).anyMatch(note -> note.contains("now reaches s3://backups/prod"));
+        assertThat(master.s3Key).isEqualTo("new:key");
     }
 }

@@ -44,6 +44,15 @@ final class ScriptedMaster implements Cluster {
     /** The volumes, as JSON; without any it has no such list, like 0.1.0. */
     String volumes = "";
 
+    /** Where its backups go; empty without a schedule. */
+    String backupsTo = "";
+
+    /** The S3 key of its schedule. */
+    String s3Key = "old:key";
+
+    /** The keys that the bucket accepts. */
+    List<String> validKeys = List.of(s3Key);
+
     /** The id of its log. */
     String log = "first";
 
@@ -103,6 +112,13 @@ final class ScriptedMaster implements Cluster {
                                 ? HttpResponse.json(200, masters())
                                 : exchange(Json.parse(new String(request.body(), StandardCharsets.UTF_8)));
                     case "/system/v1/backup" -> HttpResponse.text(200, "the state");
+                    case "/system/v1/backups" ->
+                        HttpResponse.json(200, "{\"schedule\": {\"to\": \"" + backupsTo + "\"}}");
+                    case "/system/v1/backups/files" -> useKey(s3Key);
+                    case "/system/v1/backups/schedule" ->
+                        useKey(Json.parse(new String(request.body(), StandardCharsets.UTF_8))
+                                .get("s3Credentials")
+                                .text(s3Key));
                     case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
                     case "/slipway/v1/volumes" ->
@@ -137,6 +153,15 @@ final class ScriptedMaster implements Cluster {
             members.remove(replaced);
         }
         return HttpResponse.json(200, masters());
+    }
+
+    /** Like a real master, it keeps only a key that works. */
+    private HttpResponse useKey(String key) {
+        if (!validKeys.contains(key)) {
+            return HttpResponse.message(422, "access is denied");
+        }
+        s3Key = key;
+        return HttpResponse.json(200, "{}");
     }
 
     private String masters() {

@@ -160,6 +160,10 @@ final class RestoreCommand implements Callable<Integer> {
             out.println(backup.time()
                             .map(time -> "The backup is from " + time + ". ")
                             .orElse("") + "Later changes are undone: removed users and revoked tokens work again.");
+            if (backup.time().isPresent()) {
+                out.println("If the S3 key of the backups has changed since, set it before you recover volumes:"
+                        + " slipway backup schedule --s3-credentials-file FILE");
+            }
             if (config.isPresent() && ownership.user().isEmpty() && "root".equals(System.getProperty("user.name"))) {
                 out.println("Its files belong to root. If the service runs as another user, change the owner before you"
                         + " start it: chown -R USER: " + folder);

@@ -56,7 +56,7 @@ public final class S3Options {
     }
 
     /** The given options as fields of a schedule. */
-    Map<String, Json> fields() {
+    public Map<String, Json> fields() {
         Map<String, Json> fields = new TreeMap<>();
         Map.of("s3Endpoint", endpoint, "s3Region", region, "s3Credentials", key(), "s3Ca", text(authorities))
                 .forEach((name, value) -> {
