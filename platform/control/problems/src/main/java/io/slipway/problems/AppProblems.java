@@ -6,7 +6,6 @@ import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.runtime.health.Problem;
 import io.slipway.scheduler.instance.Instance;
-import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.snapshot.InstanceState;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
@@ -81,21 +80,6 @@ record AppProblems(
                                 "slipway deploy -f FILE")
                         .withPath(id))
                 .map(problem -> after(Duration.ZERO, problem));
-    }
-
-    /** One problem for each volume that was lost with its node, until a person restores or removes it. */
-    static Stream<Finding> lostVolumes(SchedulerSnapshot snapshot) {
-        return snapshot.volumes().stream()
-                .filter(VolumeLocation::lost)
-                .map(volume -> after(
-                        Duration.ZERO,
-                        Problem.warning(
-                                        "volume-lost",
-                                        volume.title(),
-                                        volume.loss(),
-                                        "slipway volume list " + volume.app())
-                                .criticalIf(true)
-                                .withPath(volume.app().toString())));
     }
 
     Optional<Finding> find(AppState app, Circumstances around) {

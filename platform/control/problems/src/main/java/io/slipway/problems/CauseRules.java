@@ -27,9 +27,12 @@ final class CauseRules {
     private final Map<String, List<Problem>> byKind = new HashMap<>();
     private final Map<String, Problem> byId = new HashMap<>();
     private final Map<String, Problem> byNode = new HashMap<>();
+    private final Map<String, String> idsByUser = new HashMap<>();
 
     /** @param present the oldest first */
-    CauseRules(Collection<Problem> present) {
+    CauseRules(Collection<Problem> present, List<Finding> found) {
+        found.forEach(one -> one.users()
+                .forEach(user -> idsByUser.putIfAbsent(user, one.problem().id())));
         for (Problem one : present) {
             byId.put(one.id(), one);
             byKind.computeIfAbsent(one.kind(), any -> new ArrayList<>()).add(one);
@@ -54,22 +57,30 @@ final class CauseRules {
         Optional<Problem> cause = switch (effect.kind()) {
             case AppProblems.FAILING ->
                 registry(effect)
-                        .or(() -> first("volume-lost", one -> one.path().equals(effect.path())))
+                        .or(() -> Optional.ofNullable(idsByUser.get(effect.path()))
+                                .flatMap(this::withId))
                         .or(() -> finding.nodes().stream()
                                 .flatMap(node -> ofNode(node).stream())
                                 .findFirst());
             case "job-failed" -> registry(effect);
+            case "job-waiting" -> first(LostVolumes.ONE, one -> effect.cause().contains(one.cause()));
+            case LostVolumes.ONE -> first(LostVolumes.SEVERAL, any -> true);
             case "autoscale-failing", "service-warning" -> withId(AppProblems.FAILING + ":" + effect.subject());
             case "node-closed" -> ofNode(effect.subject());
             case NodeProblems.UNHEALTHY -> ofUnit(effect);
             case "bundle-incomplete", SpreadProblems.LOST ->
                 first(effect.kind(), one -> one.severity() == effect.severity());
-            case "backup-failed", "volume-backup-old" -> withId("backup-old:backups");
+            case "backup-failed" -> withId("backup-old:backups");
+            case "volume-backup-old" -> lostVolume(effect).or(() -> withId("backup-old:backups"));
             case "volume-backup-failed", "volume-backup-impossible" ->
-                withId("backup-failed:backups").or(() -> alike(effect));
+                lostVolume(effect).or(() -> withId("backup-failed:backups")).or(() -> alike(effect));
             default -> Optional.empty();
         };
         return cause.filter(one -> !one.id().equals(effect.id()));
+    }
+
+    private Optional<Problem> lostVolume(Problem ofBackup) {
+        return first(LostVolumes.ONE, one -> one.subject().equals(ofBackup.subject()));
     }
 
     private Optional<Problem> ofUnit(Problem unit) {

@@ -33,7 +33,7 @@ final class Causes {
         found.forEach(one -> present.putIfAbsent(one.problem().id(), one.problem()));
         Map<String, Problem> causes = new HashMap<>();
         links.forEach((effect, link) -> causes.put(effect, present.getOrDefault(link.cause.id(), link.cause)));
-        CauseRules rules = new CauseRules(present.values());
+        CauseRules rules = new CauseRules(present.values(), found);
         for (Finding finding : found) {
             Problem effect = present.getOrDefault(finding.problem().id(), finding.problem());
             rules.causeOf(finding).ifPresent(cause -> {

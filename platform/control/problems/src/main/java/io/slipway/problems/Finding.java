@@ -10,8 +10,9 @@ import java.util.List;
  * @param source what was checked, such as {@code jobs} or {@code agent 10.0.0.5}
  * @param delay for how long all checks must find it before it is listed
  * @param nodes those whose own problems would explain it
+ * @param users the apps and pods that cannot start while it lasts
  */
-record Finding(Problem problem, String source, Duration delay, List<String> nodes) {
+record Finding(Problem problem, String source, Duration delay, List<String> nodes, List<String> users) {
     private static final int CAUSE_MAX = 1000;
 
     /** Causes quote the messages of tasks, which can be long and have several lines. */
@@ -22,18 +23,22 @@ record Finding(Problem problem, String source, Duration delay, List<String> node
     }
 
     Finding(Problem problem, String source, Duration delay) {
-        this(problem, source, delay, List.of());
+        this(problem, source, delay, List.of(), List.of());
     }
 
     Finding with(Problem other) {
-        return new Finding(other, source, delay, nodes);
+        return new Finding(other, source, delay, nodes, users);
     }
 
     Finding after(Duration other) {
-        return new Finding(problem, source, other, nodes);
+        return new Finding(problem, source, other, nodes, users);
     }
 
     Finding on(List<String> others) {
-        return new Finding(problem, source, delay, others);
+        return new Finding(problem, source, delay, others, users);
+    }
+
+    Finding blocking(List<String> apps) {
+        return new Finding(problem, source, delay, nodes, apps);
     }
 }

@@ -133,7 +133,7 @@ final class Inspector {
         RegistryProblems.find(failing).forEach(found::add);
         apps.forEach(app -> pins.find(app.spec(), now).ifPresent(found::add));
         AppProblems.orphans(snapshot).forEach(found::add);
-        AppProblems.lostVolumes(snapshot).forEach(found::add);
+        found.addAll(LostVolumes.find(snapshot.volumes(), snapshot.root(), tracker::isOpen));
         snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
         round.balancers().stream().flatMap(RouteProblems::find).forEach(found::add);
         return apps;

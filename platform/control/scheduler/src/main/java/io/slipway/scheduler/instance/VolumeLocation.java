@@ -239,9 +239,21 @@ public record VolumeLocation(
     public String loss() {
         return isHostPath()
                 ? "what " + app + " wrote to " + containerPath + " is on the removed node " + hostname
-                        + "; to start without it, run: slipway volume remove '" + title() + "'"
-                : "volume " + title() + " was lost with node " + hostname
-                        + "; restore it with 'slipway volume recover' or 'slipway volume restore', or start"
-                        + " with an empty one: slipway volume remove '" + title() + "'";
+                        + "; to start without it, run: slipway volume remove " + app + " --node " + hostname
+                : "volume " + inWords() + " was lost with node " + hostname
+                        + "; bring it back with 'slipway volume recover --lost', or from a file with 'slipway volume"
+                        + " restore'. Without a backup, give its data up: slipway volume remove " + arguments();
+    }
+
+    private String inWords() {
+        return name() != null
+                ? title()
+                : containerPath + " of " + app + (index == NO_INSTANCE ? "" : " (instance " + index + ")");
+    }
+
+    private String arguments() {
+        return name() == null && index != NO_INSTANCE
+                ? app + " --instance " + index + " --path '" + containerPath + "'"
+                : "'" + title() + "'";
     }
 }
