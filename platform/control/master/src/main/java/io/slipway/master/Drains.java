@@ -229,8 +229,10 @@ final class Drains {
     private String describe(List<Task> tasks) {
         Task first = tasks.get(0);
         Framework framework = state.frameworks.find(first.frameworkId());
-        return "task " + first.id() + " of framework "
-                + (framework == null ? first.frameworkId() : framework.info().name())
+        String app = first.info().command().environment().get("MARATHON_APP_ID");
+        Object owner =
+                framework == null ? first.frameworkId() : framework.info().name();
+        return (app == null ? "task " + first.id() + " of framework " + owner : "a task of " + app)
                 + (tasks.size() == 1 ? "" : ", like " + (tasks.size() - 1) + " more,");
     }
 

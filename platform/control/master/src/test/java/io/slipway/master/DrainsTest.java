@@ -71,6 +71,7 @@ class DrainsTest {
         TaskInfo web = FakeFramework.task("web", agent.id(), "cpus:1;mem:128");
         TaskInfo logs = FakeFramework.task("logs", agent.id(), "cpus:1;mem:128")
                 .withLabels(Map.of(TaskInfo.EVERY_NODE_LABEL, "true"));
+        logs = logs.withCommand(logs.command().withEnvironment(Map.of("MARATHON_APP_ID", "/ops/logs")));
         framework.launch(framework.takeOffer(), Duration.ZERO, logs, web);
         framework.acknowledge(agent.report(web, TaskState.TASK_RUNNING));
         framework.acknowledge(agent.report(logs, TaskState.TASK_RUNNING));
@@ -81,7 +82,7 @@ class DrainsTest {
         assertThat(framework.takeStatus().taskId()).isEqualTo(web.taskId());
         assertThat(agent.take(ToAgent.Kill.class))
                 .containsExactly(new ToAgent.Kill(framework.id(), web.taskId(), null));
-        assertThat(slaves()).contains("task logs of framework test runs on every node");
+        assertThat(slaves()).contains("a task of /ops/logs runs on every node");
 
         agent.report(web, TaskState.TASK_KILLED);
         framework.acknowledge(framework.takeStatus());

@@ -131,13 +131,13 @@ public final class DrainPace {
             return "is being killed";
         }
         if (movedByFramework.contains(task.work())) {
-            return "waits until its framework has replaced it";
+            return "waits until it has been replaced";
         }
         if (of == null || of.missingSinceNanos != null || isAnyUnderWay(task.work())) {
             return "waits until the previous one is replaced";
         }
         if (of.replacesFirst) {
-            return "waits until its framework has replaced it";
+            return "waits until it has been replaced";
         }
         long left = noticeOverNanos - nowNanos;
         return left > 0
