@@ -289,6 +289,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     }
 
     /** Any thread. */
+    void spreadOnce() {
+        loop.execute(() -> inTerm(present -> present.moves().spreadOnce()));
+    }
+
+    /** Any thread. */
     void resume() {
         loop.execute(() -> {
             boolean waits = held && leading;

@@ -279,6 +279,11 @@ public final class Scheduler implements AutoCloseable {
         return engine.submit(builder -> Adoption.decide(builder, survivors));
     }
 
+    /** Spreads each present app over zones and nodes once it serves, as long as this master leads. */
+    public void spreadOnce() {
+        engine.spreadOnce();
+    }
+
     /** Ends {@link #hold}. */
     public void resume() {
         engine.resume();

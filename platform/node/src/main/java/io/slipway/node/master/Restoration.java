@@ -140,6 +140,9 @@ final class Restoration {
 
     private CompletableFuture<List<String>> adopt(MasterView view) {
         Survivors survivors = view.survivors();
+        if (survivors.tasks().isEmpty()) { // all apps start at once, on the agents that are offered first
+            shared.scheduler().spreadOnce();
+        }
         Set<String> absent = new TreeSet<>(pending.agents());
         absent.removeAll(hosts(view));
         view.awaited().values().forEach(agent -> absent.add(agent.hostname()));

@@ -121,6 +121,48 @@ class RestoredClusterTest {
                 .doesNotContain("/db");
     }
 
+    @Test
+    void afterTheLossOfAllHostsThereIsOneCauseAndAppsEndSpread() throws Exception {
+        startMaster("first");
+        startAgent("127.0.0.1", 31000);
+        send("PUT", "/slipway/v1/capacity/spread?automatic=false", "");
+        send("POST", "/v2/apps", "{'id':'web','instances':2," + SLEEPS + "}");
+        send("POST", "/v2/apps", "{'id':'db','instances':2," + SLEEPS + VOLUME + "}");
+        settle();
+        String lost = get("/mesos/slaves").at("/slaves/0/id").asText();
+        Path backup = Files.write(
+                folder.resolve("backup"), send("GET", "/system/v1/backup", "").body());
+        running.remove("master").close();
+        running.remove("127.0.0.1").close();
+
+        String config = settings("restored").toString();
+        assertThat(new CommandLine(new RestoreCommand(Map.of()))
+                        .execute(backup.toString(), "--config", config, "--agents", "localhost"))
+                .isZero();
+        startMaster("restored");
+        String gone = "{'type':'MARK_AGENT_GONE','mark_agent_gone':{'agent_id':{'value':'" + lost + "'}}}";
+        await(() -> master.send(HttpRequest.json("POST", "/mesos/api/v1", gone.replace('\'', '"')))
+                        .join()
+                        .status()
+                == 200);
+        startAgent("localhost", 31100);
+        await(() -> hosts("web").equals(List.of("localhost", "localhost")));
+        startAgent("127.0.0.3", 31200);
+
+        await(() -> hosts("web").equals(List.of("127.0.0.3", "localhost")));
+        assertThat(get("/slipway/v1/problems?subject=volumes").at("/problems/0").toString())
+                .contains("2 volumes", "volume-lost:/db:data:0", "volume-lost:/db:data:1", "volume recover --lost");
+    }
+
+    private List<String> hosts(String app) {
+        return get("/v2/apps/" + app + "/tasks")
+                .path("tasks")
+                .valueStream()
+                .map(task -> task.path("host").asText())
+                .sorted()
+                .toList();
+    }
+
     private byte[] deployAndBackUp() {
         send(
                 "POST",

@@ -2,6 +2,7 @@ package io.slipway.scheduler.moves;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.placement.Room;
 import io.slipway.placement.Strategy;
@@ -93,6 +94,18 @@ public final class Moves {
     /** The apps that depend on one node or zone although another has room; empty until that is known. Any thread. */
     public Optional<List<AppSpread>> lost() {
         return rebalancer.lost();
+    }
+
+    /**
+     * Spreads each present app once, also without automatic rebalancing. That waits until the app serves and another
+     * node has room, which may be long after a request would have been dropped.
+     */
+    public void spreadOnce() {
+        rebalancer.spreadOnce(core.root()
+                .allRunSpecs()
+                .filter(app -> app.instances() > 1)
+                .map(RunSpec::id)
+                .toList());
     }
 
     /** @param rebalance whether to begin spreading the apps at or below the path evenly */

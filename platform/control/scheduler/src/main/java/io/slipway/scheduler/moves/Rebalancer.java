@@ -6,6 +6,7 @@ import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,10 @@ final class Rebalancer {
     private final Map<PathId, Boolean> queue = new LinkedHashMap<>();
 
     private final Map<PathId, Setback> setbacks = new HashMap<>();
+
+    /** The apps that are spread as on request as soon as they can be, until they are. */
+    private final Set<PathId> owed = new HashSet<>();
+
     private Map<PathId, Long> lostSince = Map.of();
     private volatile Optional<List<AppSpread>> lost = Optional.empty();
     private long nextScanNanos = Long.MIN_VALUE;
@@ -146,6 +151,8 @@ final class Rebalancer {
         List<AppSpread> found = new ArrayList<>();
         Map<PathId, Long> since = new HashMap<>();
         setbacks.keySet().removeIf(id -> survey.core().runSpec(id).isEmpty());
+        owed.removeIf(id -> survey.core().runSpec(id).isEmpty()
+                || SpreadCheck.of(survey, id).filter(SpreadCheck::isSpread).isPresent());
         for (PathId id : apps) {
             SpreadCheck.of(survey, id)
                     .filter(check -> check.singlePlace().isPresent())
@@ -155,7 +162,9 @@ final class Rebalancer {
                         found.add(one);
                         long begin = lostSince.getOrDefault(id, nowNanos);
                         since.put(id, begin);
-                        if (survey.core().rebalances()
+                        if (owed.contains(id) && one.state() == AppSpread.State.UNEVEN) {
+                            queue.put(id, true);
+                        } else if (survey.core().rebalances()
                                 && one.state() == AppSpread.State.UNEVEN
                                 && nowNanos - begin >= CALM.toNanos()) {
                             queue.putIfAbsent(id, false);
@@ -182,6 +191,11 @@ final class Rebalancer {
                 .map(one -> setback != null && nowNanos < setback.untilNanos && one.state() != AppSpread.State.FIXED
                         ? one.in(AppSpread.State.BLOCKED, setback.cause)
                         : one);
+    }
+
+    /** See {@link Moves#spreadOnce}. */
+    void spreadOnce(List<PathId> apps) {
+        owed.addAll(apps);
     }
 
     /** Asks to spread all apps at or below a path evenly, also those for which that has failed. */

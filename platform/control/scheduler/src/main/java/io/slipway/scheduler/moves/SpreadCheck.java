@@ -71,6 +71,12 @@ final class SpreadCheck {
                 .findFirst();
     }
 
+    /** Whether it runs on several nodes, and in several zones if the cluster has them. */
+    boolean isSpread() {
+        return singlePlace().isEmpty()
+                && placed.stream().map(one -> one.placed().agentId()).distinct().count() > 1;
+    }
+
     /**
      * Empty if the app is spread as well as it can be, over several nodes.
      *
