@@ -146,6 +146,12 @@ class MasterRestoreTest {
         assertThat(cluster.machine("m1").read("/" + HOME + "log/format")).isEqualTo("written since");
         assertThat(master.orders).containsExactly("add m-m2", "add m-m3");
         assertThat(cluster.machine("m2").read("/etc/slipway/master.conf")).contains("join = true");
+
+        int before = cluster.starts().size();
+        cluster.rollout(FolderCluster.inventory(three), release).deploy(() -> {});
+        assertThat(cluster.starts().stream().skip(before))
+                .as("only the restored master knows which apps it has to spread")
+                .noneMatch(start -> start.startsWith("m1 master"));
     }
 
     @Test
