@@ -1,5 +1,6 @@
 package io.slipway.agent.backup;
 
+import io.slipway.agent.staging.DumpMark;
 import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.Tar;
@@ -149,8 +150,12 @@ public final class AgentBackups {
         return ResticSnapshot.good(all.orElse(List.of()));
     }
 
-    /** Fills an empty folder with a backup and verifies it. It writes nothing to the repository. */
-    public void restore(BackupCalls.Restore order, Path folder) throws IOException {
+    /**
+     * Fills an empty folder with a backup and verifies it. It writes nothing to the repository.
+     *
+     * @return the paths that the backup is limited to; none for a whole volume
+     */
+    public List<String> restore(BackupCalls.Restore order, Path folder) throws IOException {
         try (ResticShell shell =
                 open(order.repository(), order.write().forImage() ? files.asRoot(true) : Optional.empty())) {
             Restic restic = new Restic(shell);
@@ -163,8 +168,9 @@ public final class AgentBackups {
                 throw new IOException("the disk is too full for it; it needs " + (needed >> 20) + " MiB");
             }
             restic.restore(snapshot, folder);
+            Tar.flush(folder.resolveSibling(""));
+            return Selection.onlyOf(snapshot.excludes());
         }
-        Tar.flush(folder.resolveSibling(""));
     }
 
     /** Backs up the folder of a volume, and only then deletes expired backups. */
@@ -187,6 +193,7 @@ public final class AgentBackups {
     }
 
     private BackupCalls.Taken take(Restic restic, BackupCalls.Take order, Path folder) throws IOException {
+        requireLoaded(folder);
         Optional<List<ResticSnapshot>> found = restic.snapshots();
         if (found.isEmpty()) {
             restic.create();
@@ -208,6 +215,7 @@ public final class AgentBackups {
         }
         BackupCalls.Snapshot taken =
                 new BackupCalls.Snapshot(newest.map(ResticSnapshot::number).orElse(0L) + 1, clock.now(), pass.bytes());
+        requireLoaded(folder); // a restore may have come between
         restic.markGood(pass, taken.number());
         try {
             restic.forget(Stream.concat(
@@ -218,6 +226,15 @@ public final class AgentBackups {
             warnings.add("old backups remain, because " + e.getMessage());
         }
         return new BackupCalls.Taken(taken, copy.paused(), String.join("; ", warnings));
+    }
+
+    /** A backup of a database without its data would become the newest, and in time delete the good ones. */
+    private static void requireLoaded(Path folder) throws IOException {
+        List<String> paths = new DumpMark(folder).unloaded();
+        if (!paths.isEmpty()) {
+            throw new IOException("the restored " + String.join(", ", paths)
+                    + " is not loaded yet, so the earlier backups stay the newest; see 'slipway volume list'");
+        }
     }
 
     /** Without a task to write it, a dump would be missing or old, so the whole volume is saved. */

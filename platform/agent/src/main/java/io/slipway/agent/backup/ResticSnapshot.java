@@ -13,8 +13,10 @@ import java.util.Set;
 /**
  * A snapshot as restic lists it. Restic also saves one of files that changed or were unreadable, so a snapshot is only
  * a backup once it has the tag {@code good}. Pure.
+ *
+ * @param excludes the patterns with which it was taken
  */
-record ResticSnapshot(String id, String time, List<String> tags) {
+record ResticSnapshot(String id, String time, List<String> tags, List<String> excludes) {
     static final String GOOD = "good";
 
     /** Marks all snapshots of agents; others are never deleted. */

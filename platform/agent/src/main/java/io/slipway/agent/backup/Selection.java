@@ -50,6 +50,15 @@ record Selection(Path folder, List<String> only, List<String> exclude) {
         return patterns.stream().map(pattern -> "--exclude=" + pattern).toList();
     }
 
+    /** Returns the paths of {@link #only} from the patterns that restic keeps in a snapshot. */
+    static List<String> onlyOf(List<String> patterns) {
+        return patterns.stream()
+                .filter(one -> one.startsWith("!") && !patterns.contains(one.substring(1) + "/*"))
+                .map(one -> one.substring(patterns.get(0).length())) // the first is the folder and a star
+                .map(path -> path.replaceAll("\\\\(.)", "$1"))
+                .toList();
+    }
+
     /** Returns the arguments with which {@code find} visits the same files from within the folder. */
     List<String> findArguments() {
         List<String> words = new ArrayList<>(

@@ -36,6 +36,7 @@ public final class StagedVolume implements AutoCloseable {
     private final Path volume;
     private final Path shelter;
     private final Path content;
+    private List<String> dump = List.of();
 
     /** @param volume its folder, which need not exist */
     public StagedVolume(ForeignFiles files, Path volume) throws IOException {
@@ -57,6 +58,11 @@ public final class StagedVolume implements AutoCloseable {
     /** Returns the folder of the new content, for a caller that fills it by itself. */
     public Path content() {
         return content;
+    }
+
+    /** Says that the new content has only these paths of a volume; see {@link DumpMark}. */
+    public void hasOnly(List<String> paths) {
+        dump = paths;
     }
 
     /** False also for a volume that this agent may not read: a container has then taken it over. */
@@ -84,6 +90,7 @@ public final class StagedVolume implements AutoCloseable {
      * @param aside where the present folder goes
      */
     public void replace(Path aside) throws IOException {
+        new DumpMark(volume).prepare(dump, aside);
         files.move(volume.resolveSibling(""), content, beside(volume, "next"));
         try {
             Files.move(volume, aside);
@@ -98,6 +105,7 @@ public final class StagedVolume implements AutoCloseable {
         if (Files.exists(next) && Files.exists(volume)) {
             files.delete(next);
         } else if (Files.exists(next)) {
+            new DumpMark(volume).commit();
             Files.move(next, volume);
         }
         Path seed = beside(volume, "seed");

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A task with an executor goes from PREPARING to DELEGATED, where its executor reports its states. A task that the
- * agent restarts goes from RUNNING back to STARTING.
+ * agent restarts goes from RUNNING back to STARTING. While a task loads a dump it is RUNNING here, and still starting
+ * for its framework.
  */
 final class TaskMachine {
     /** See {@link TaskMachine}. */
@@ -58,6 +59,8 @@ final class TaskMachine {
     private TaskAction.@Nullable ReportRestart restart;
     private @Nullable Instant lastProgress;
     private String warning = "";
+    private String hold = "";
+    private boolean loading;
     private @Nullable String eviction;
 
     /**
@@ -242,9 +245,30 @@ final class TaskMachine {
         return List.of(report(TaskState.TASK_ERROR, Reason.REASON_TASK_INVALID, message, true));
     }
 
+    /** It does not count as running yet, for this reason. Each is reported once. */
+    List<TaskAction> held(String reason) {
+        if (phase == Phase.ENDED || killGrace != null || reason.equals(hold)) {
+            return List.of();
+        }
+        hold = reason;
+        return List.of(report(TaskState.TASK_STARTING, null, reason, true));
+    }
+
+    /** Its container runs, and has to load a dump before it is {@link #launched}. */
+    List<TaskAction> loading() {
+        phase = Phase.RUNNING;
+        loading = true;
+        return killGrace == null ? List.of() : List.of(new TaskAction.Stop(killGrace));
+    }
+
+    boolean isLoading() {
+        return loading && phase == Phase.RUNNING;
+    }
+
     /** Its container runs. */
     List<TaskAction> launched() {
         phase = Phase.RUNNING;
+        loading = false;
         if (killGrace != null) {
             return List.of(new TaskAction.Stop(killGrace));
         }
@@ -334,7 +358,8 @@ final class TaskMachine {
         }
         warning = message;
         TaskState state = killGrace != null && reportsKilling ? TaskState.TASK_KILLING : TaskState.TASK_RUNNING;
-        return List.of(report(state, null, message, true));
+        return List.of(report(
+                loading && state == TaskState.TASK_RUNNING ? TaskState.TASK_STARTING : state, null, message, true));
     }
 
     /** Its container has ended. */
@@ -375,6 +400,13 @@ final class TaskMachine {
         }
         if (exit.outOfMemory() != null) {
             return end(TaskState.TASK_FAILED, Reason.REASON_CONTAINER_LIMITATION_MEMORY, message, exit);
+        }
+        if (loading) {
+            return end(
+                    TaskState.TASK_FAILED,
+                    Reason.REASON_COMMAND_EXECUTOR_FAILED,
+                    "it ended before backup.restore had loaded its data: " + message,
+                    exit);
         }
         if (exit.code() == null) {
             return end(TaskState.TASK_FAILED, Reason.REASON_EXECUTOR_TERMINATED, message, exit);

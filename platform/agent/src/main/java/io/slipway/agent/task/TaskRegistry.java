@@ -41,6 +41,7 @@ public final class TaskRegistry {
     private final TaskServices services;
     private final Consumer<FromAgent> master;
     private final Map<TaskKey, TaskRun> tasks = new LinkedHashMap<>();
+    private final Set<Path> loading = new HashSet<>();
     private final MasterContact contact;
     private final TaskGroups groups;
     private final TaskExecutors executors;
@@ -263,6 +264,11 @@ public final class TaskRegistry {
         @Override
         public TaskExecutors executors() {
             return executors;
+        }
+
+        @Override
+        public Set<Path> loading() {
+            return loading;
         }
     }
 

@@ -31,11 +31,13 @@ import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -54,6 +56,7 @@ public final class TaskRun {
     private final TaskSecrets secrets;
     private final TaskFetch fetch;
     private final TaskContainer container;
+    private final TaskDump dump;
     private final Events events;
     private final Restarter restarter;
     private final boolean restartable;
@@ -71,6 +74,9 @@ public final class TaskRun {
 
         /** The executors of the agent. */
         TaskExecutors executors();
+
+        /** The volumes of the agent in which a task loads a dump. */
+        Set<Path> loading();
     }
 
     /**
@@ -105,6 +111,7 @@ public final class TaskRun {
                         || ContainerKind.of(record.task()) != ContainerKind.PROCESS,
                 record.framework().capabilities().contains(FrameworkInfo.Capability.TASK_KILLING_STATE),
                 record.task().group() != null);
+        this.dump = new TaskDump(record, services, threads, machine, this::perform, events.loading());
     }
 
     /** Starts it. */
@@ -141,7 +148,10 @@ public final class TaskRun {
             return CompletableFuture.runAsync(() -> TaskPreparation.openExecutorPort(services), services.blocking())
                     .thenComposeAsync(open -> container.recover(), services.loop());
         }
-        return container.recover();
+        return dump.mayHaveVolumes()
+                ? CompletableFuture.runAsync(dump::look, services.blocking())
+                        .thenComposeAsync(seen -> container.recover(), services.loop())
+                : container.recover();
     }
 
     /** Continues with a recovered container. */
@@ -154,6 +164,12 @@ public final class TaskRun {
             machine.markEvicted(latest.message());
         }
         boolean reported = killing || (latest != null && latest.state() == TaskState.TASK_RUNNING);
+        if (!reported && dump.isPending()) { // the earlier command may still run, so the next task begins anew
+            dump.claim();
+            perform(machine.loading());
+            found.stop(grace(null));
+            return;
+        }
         perform(machine.recovered(reported, killing, grace(null), latest == null ? null : latest.check()));
         ownExecutor().ifPresent(ExecutorLink::started);
     }
@@ -398,11 +414,13 @@ public final class TaskRun {
                 () -> {
                     TaskPreparation.prepare(record, services);
                     container.provideJdk();
+                    dump.look();
                 },
-                () -> perform(machine.prepared()));
+                dump::admit);
     }
 
     private void launch() {
+        dump.claim();
         if (secrets.hasFiles()) {
             Map<String, String> environment = container.plainVariables();
             write(() -> secrets.writeFiles(environment), container::launch);
@@ -443,7 +461,12 @@ public final class TaskRun {
         @Nullable HealthCheck check = record.task().healthCheck();
         if (check != null) {
             checks = new TaskHealth(
-                    check, running.started(), machine.health(), prober(running), services.loop(), new HealthEvents());
+                    check,
+                    dump.loadedAt().orElse(running.started()),
+                    machine.health(),
+                    prober(running),
+                    services.loop(),
+                    new HealthEvents());
             checks.start(recovered);
         }
         if (!reports.results().isEmpty()) {
@@ -477,6 +500,7 @@ public final class TaskRun {
         reports.report(report, container.running());
         if (report.state().terminal()) {
             secrets.remove();
+            dump.release();
             events.ended();
         }
     }
@@ -501,6 +525,12 @@ public final class TaskRun {
     private final class ContainerEvents implements TaskContainer.Listener {
         @Override
         public void launched() {
+            if (dump.isPending()) {
+                perform(machine.loading());
+                container().ifPresent(dump::load);
+                return;
+            }
+            dump.release();
             perform(machine.launched());
             ownExecutor().ifPresent(ExecutorLink::started);
         }
@@ -517,7 +547,7 @@ public final class TaskRun {
             boolean evicted =
                     borrows && exit.outOfMemory() != null && exit.outOfMemory().ofMachine();
             boolean done = RestartRule.mayEnd(record.task()) && !machine.killing() && Objects.equals(exit.code(), 0);
-            if (restartable && machine.isWanted() && !evicted && !done && hasSecrets()) {
+            if (restartable && machine.isWanted() && !machine.isLoading() && !evicted && !done && hasSecrets()) {
                 stopChecks();
                 restarter.ended(
                         report,

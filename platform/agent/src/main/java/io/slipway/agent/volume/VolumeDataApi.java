@@ -2,6 +2,7 @@ package io.slipway.agent.volume;
 
 import io.slipway.agent.backup.AgentBackups;
 import io.slipway.agent.exec.ExecSessions;
+import io.slipway.agent.staging.DumpMark;
 import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.agent.staging.Tar;
@@ -113,6 +114,7 @@ public final class VolumeDataApi {
         on(router, "export", VolumeCalls.EngineName.class, call -> export(call.name()));
         on(router, "create", VolumeCalls.Delete.class, this::create);
         on(router, "delete", VolumeCalls.Delete.class, this::delete);
+        on(router, "accept", VolumeCalls.Delete.class, this::accept);
         on(router, "check", BackupCalls.Location.class, backups::check);
         on(router, "backup", BackupCalls.Take.class, this::backUp);
         on(router, "snapshots", BackupCalls.Repository.class, this::snapshots);
@@ -135,7 +137,10 @@ public final class VolumeDataApi {
     }
 
     private VolumeCalls.Session restore(BackupCalls.Restore order) throws IOException {
-        return stage(order.write(), "restore the backup", (input, staged) -> backups.restore(order, staged.content()));
+        return stage(
+                order.write(),
+                "restore the backup",
+                (input, staged) -> staged.hasOnly(backups.restore(order, staged.content())));
     }
 
     /** Where the new content of a volume comes from. */
@@ -181,16 +186,21 @@ public final class VolumeDataApi {
         }
         Map<Path, Long> used = search.measure() ? usage.of(found.values()) : Map.of();
         List<VolumeCalls.Stored> all = new ArrayList<>();
-        found.forEach((id, folder) -> all.add(new VolumeCalls.Stored(
-                id,
-                folder.toString(),
-                used.get(folder),
-                folder.toFile().getUsableSpace(),
-                volumes.disks().stream()
-                        .filter(disk -> folder.startsWith(Path.of(disk, "volumes")))
-                        .findFirst()
-                        .orElse(null),
-                engines.get(id))));
+        for (Map.Entry<String, Path> one : found.entrySet()) {
+            String id = one.getKey();
+            Path folder = one.getValue();
+            all.add(new VolumeCalls.Stored(
+                    id,
+                    folder.toString(),
+                    used.get(folder),
+                    folder.toFile().getUsableSpace(),
+                    volumes.disks().stream()
+                            .filter(disk -> folder.startsWith(Path.of(disk, "volumes")))
+                            .findFirst()
+                            .orElse(null),
+                    engines.get(id),
+                    engines.containsKey(id) ? List.of() : new DumpMark(folder).unloaded()));
+        }
         return new VolumeCalls.Listing(all);
     }
 
@@ -321,6 +331,11 @@ public final class VolumeDataApi {
             volumes.delete(folder(delete.framework(), delete.id()));
         }
         return delete;
+    }
+
+    private VolumeCalls.Delete accept(VolumeCalls.Delete volume) throws IOException {
+        new DumpMark(folder(volume.framework(), volume.id())).loaded(List.of());
+        return volume;
     }
 
     private VolumeCalls.Delete create(VolumeCalls.Delete volume) throws IOException {

@@ -2,6 +2,7 @@ package io.slipway.agent.volume;
 
 import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.staging.DumpMark;
 import io.slipway.agent.staging.EngineStore;
 import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.SharedFolder;
@@ -209,6 +210,7 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
         }
         if (!Files.isDirectory(folder)) { // the task can change the mode of an existing one
             Files.createDirectories(folder.getParent());
+            new DumpMark(folder).remove();
             Files.createDirectory(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Sandboxes.closeToOthers(folder);
@@ -246,6 +248,7 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
     void delete(Path folder) throws IOException {
         files.delete(folder);
         Files.deleteIfExists(owner(folder));
+        new DumpMark(folder).remove();
         Files.deleteIfExists(SharedFolder.marker(folder));
         LOG.info("deleted volume {}", folder);
     }

@@ -31,6 +31,7 @@ class AgentBackupsTest {
 
     private Path volume;
     private AgentBackups backups;
+    private List<String> limitedTo;
     private BackupCalls.Repository repository;
 
     @BeforeEach
@@ -67,7 +68,7 @@ class AgentBackupsTest {
 
     private Path restore(long number) throws IOException {
         Path target = Files.createTempDirectory(folder, "restored");
-        backups.restore(
+        limitedTo = backups.restore(
                 new BackupCalls.Restore(new VolumeCalls.Write("f", "db", null, false, false, ""), repository, number),
                 target);
         return target;
@@ -78,6 +79,7 @@ class AgentBackupsTest {
     void savesWhatIsSelectedAndRefusesWhatIsTornOrDamaged() throws Exception {
         take(List.of());
         assertThat(restore(1)).isEmptyDirectory();
+        assertThat(limitedTo).isEmpty();
 
         shell(
                 volume,
@@ -86,6 +88,7 @@ class AgentBackupsTest {
                 .isZero();
         assertThat(shell(restore(2), "echo $(stat -c %a .) $(find . ! -type d | sort)"))
                 .isEqualTo("751 ./a/b/rows ./a/c/1");
+        assertThat(limitedTo).containsExactly("a/b", "a/c");
         assertThatThrownBy(() -> take(List.of("link/volumes"))).hasMessageContaining("has a symbolic link");
 
         Process stranger = new ProcessBuilder("sh", "-c", "while :; do echo >>e/3; sleep 0.02; done")
@@ -133,6 +136,18 @@ class AgentBackupsTest {
     }
 
     @Test
+    void thePatternsOfASnapshotTellWhatItIsLimitedTo() {
+        List<String> only = List.of("all[1].sql", "a/b*/c", "a/d");
+        for (List<String> paths : List.of(only, List.<String>of())) {
+            List<String> patterns = new Selection(volume, paths, List.of("a/d/tmp", "!x"))
+                    .resticOptions().stream()
+                            .map(option -> option.substring("--exclude=".length()))
+                            .toList();
+            assertThat(Selection.onlyOf(patterns)).isEqualTo(paths);
+        }
+    }
+
+    @Test
     void aFailureIsToldInResticsWords() throws IOException {
         Files.writeString(Files.createDirectories(Path.of(repository.url())).resolve("config"), "x".repeat(200));
         Files.createDirectory(Path.of(repository.url(), "keys"));
@@ -150,11 +165,11 @@ class AgentBackupsTest {
     @Test
     void retentionGoesByNumbersAndSparesForeignSnapshots() {
         List<ResticSnapshot> all = List.of(
-                new ResticSnapshot("ahead", "2090-01-01T00:00:00Z", List.of("slipway", "good", "number=1")),
-                new ResticSnapshot("daily", "2030-01-01T10:00:00+01:00", List.of("slipway", "good", "number=9")),
-                new ResticSnapshot("newest", "2030-01-02T00:00:00Z", List.of("slipway", "good", "number=10")),
-                new ResticSnapshot("torn", "2030-01-02T01:00:00Z", List.of("slipway")),
-                new ResticSnapshot("foreign", "2020-01-01T00:00:00Z", List.of()));
+                new ResticSnapshot("ahead", "2090-01-01T00:00:00Z", List.of("slipway", "good", "number=1"), List.of()),
+                new ResticSnapshot("daily", "2030-01-01T10:00:00+01:00", List.of("slipway", "good", "number=9"), List.of()),
+                new ResticSnapshot("newest", "2030-01-02T00:00:00Z", List.of("slipway", "good", "number=10"), List.of()),
+                new ResticSnapshot("torn", "2030-01-02T01:00:00Z", List.of("slipway"), List.of()),
+                new ResticSnapshot("foreign", "2020-01-01T00:00:00Z", List.of(), List.of()));
         assertThat(ResticSnapshot.expired(all, Instant.parse("2030-01-02T02:00:00Z"), new BackupCalls.Keep(2, 2)))
                 .containsExactly("ahead", "torn");
     }

@@ -3,6 +3,7 @@ package io.slipway.agent.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.agent.staging.DumpMark;
 import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.StagedVolume;
@@ -50,6 +51,29 @@ class StagedVolumeTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertThat(Tar.pack(FileTools.own(), volume, out)).isTrue();
         return out.toByteArray();
+    }
+
+    @Test
+    void theMarkOfADumpGoesWithItsContentAndEndsWithTheLastLoad() throws IOException {
+        DumpMark mark = new DumpMark(volume);
+        try (StagedVolume staged = new StagedVolume(ForeignFiles.NONE, volume)) {
+            staged.hasOnly(List.of("a.sql", "b.sql"));
+            assertThatThrownBy(() -> staged.replace(folder.resolve("no/such"))).isInstanceOf(IOException.class);
+        }
+        assertThat(mark.unloaded()).as("the content before has stayed").isEmpty();
+        try (StagedVolume staged = new StagedVolume(ForeignFiles.NONE, volume)) {
+            staged.hasOnly(List.of("a.sql", "b.sql"));
+            staged.replace(folder.resolve("first"));
+        }
+        mark.loaded(List.of("a.sql"));
+        assertThat(mark.unloaded(List.of("a.sql"))).isEmpty();
+        assertThat(mark.unloaded(List.of("other"))).containsExactly("b.sql");
+
+        DumpMark aside = new DumpMark(restore(packed()));
+        assertThat(mark.unloaded()).isEmpty();
+        assertThat(aside.unloaded()).containsExactly("b.sql");
+        aside.loaded(List.of("b.sql"));
+        assertThat(StagedVolume.beside(aside.volume(), "dump")).doesNotExist();
     }
 
     private Path restore(byte[] archive) throws IOException {

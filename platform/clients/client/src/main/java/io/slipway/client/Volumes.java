@@ -288,6 +288,11 @@ public final class Volumes {
         return transfer;
     }
 
+    /** Lets the users of a volume start with the files of a restored backup that has only some paths. */
+    public Transfer accept(Volume volume) {
+        return start("accept", volume, Json.object());
+    }
+
     /**
      * Creates a named volume.
      *

@@ -4,12 +4,15 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.runtime.health.Problem;
 import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.PodTask;
 import io.slipway.scheduler.snapshot.InstanceState;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -96,6 +99,7 @@ record AppProblems(
         Optional<Finding> broken = broken(app);
         boolean excusable = broken.isEmpty() && (down || outage.isEmpty());
         return waiting(app)
+                .or(() -> unloaded(app))
                 .or(() -> broken)
                 .or(() -> notReady(app, around))
                 .map(found -> withOutage(found, outage))
@@ -181,6 +185,19 @@ record AppProblems(
                     now.isBefore(leadingSince.plus(WAITING)) ? WAITING : Duration.ZERO,
                     problem(app, why, "show").withSince(since));
         });
+    }
+
+    /** Its agent holds a task back until a restored dump is loaded. */
+    private static Optional<Finding> unloaded(AppState app) {
+        return app.in(InstanceState.STARTING).stream()
+                .filter(one -> one.run() != null)
+                .flatMap(one -> Stream.concat(
+                                one.placed().tasks().stream().map(PodTask::message),
+                                Stream.of(one.placed().message()))
+                        .filter(any -> one.condition().isLaunching()))
+                .filter(message -> message.startsWith(BackupCalls.WAITS_FOR_DUMP))
+                .max(Comparator.comparingInt(String::length)) // that of a failure, rather than of those that wait
+                .map(message -> after(UNHEALTHY, problem(app, message, "show")));
     }
 
     /** An unreachable instance that was replaced is only a problem of its node. */

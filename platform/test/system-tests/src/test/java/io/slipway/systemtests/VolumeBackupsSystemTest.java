@@ -120,6 +120,8 @@ class VolumeBackupsSystemTest {
                         .cli("volume", "recover", "/shop/db", "--snapshot", "1", "--yes")
                         .out())
                 .contains("from backup 1");
+        assertThat(developer.cli("volume", "accept", "/shop/db", "--yes").exitCode())
+                .isZero();
         awaitIn("/shop/db", "echo $(ls data/) $(cat data/dump)", "dump one");
 
         cli("app remove /shop/db --wipe --wait --yes");
@@ -132,6 +134,7 @@ class VolumeBackupsSystemTest {
                         .exitCode())
                 .isNotZero();
         cli("volume recover /bank/db --from /shop/db --yes");
+        cli("volume accept /bank/db --yes");
         awaitIn("/bank/db", "cat data/dump", "two");
     }
 

@@ -3,10 +3,22 @@ package io.slipway.mesosapi.agent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** The bodies of the requests by which the leader has an agent work on the backups of a volume. */
 public final class BackupCalls {
+    /** Begins the message of a task that is held back, because its volume has only the paths of a backup. */
+    public static final String WAITS_FOR_DUMP = "its restored data is not loaded: ";
+
+    /** Packages have this label, also without a value, and know by themselves what to do with a restored volume. */
+    public static final String SELF_RESTORING_LABEL = "SLIPWAY_BACKUP_OWN";
+
     private BackupCalls() {}
+
+    /** Returns whether these labels have the command that loads a dump. */
+    public static boolean declaresRestore(Map<String, String> labels) {
+        return !labels.getOrDefault("SLIPWAY_BACKUP_RESTORE", "").isBlank();
+    }
 
     /**
      * The location of the cluster's backups. The values for S3 are empty for a folder.

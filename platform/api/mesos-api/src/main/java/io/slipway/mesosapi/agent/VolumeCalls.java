@@ -28,14 +28,18 @@ public final class VolumeCalls {
     /** The response to {@link Search}. */
     public record Listing(List<Stored> volumes) {}
 
-    /** @param usedBytes null if it has not been measured yet */
+    /**
+     * @param usedBytes null if it has not been measured yet
+     * @param unloaded the paths of a restored dump that are not loaded yet
+     */
     public record Stored(
             String id,
             String folder,
             @Nullable Long usedBytes,
             long freeBytes,
             @Nullable String disk,
-            @Nullable String engine) {}
+            @Nullable String engine,
+            List<String> unloaded) {}
 
     /**
      * {@code /volumes/read}: a session whose output is a tar.gz. Its exit code is 1 if files changed meanwhile.
@@ -77,6 +81,6 @@ public final class VolumeCalls {
      */
     public record EngineVolume(String name, String folder, List<String> containers, boolean ofCompose) {}
 
-    /** {@code /volumes/delete}; also {@code /volumes/create}, for an empty one. */
+    /** {@code /volumes/delete}; also {@code /volumes/create}, for an empty one, and {@code /volumes/accept}. */
     public record Delete(String framework, String id) {}
 }

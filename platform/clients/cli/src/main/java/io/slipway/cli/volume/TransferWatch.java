@@ -72,7 +72,8 @@ public final class TransferWatch implements AutoCloseable {
         if (now.state().equals("failed")) {
             ended = true;
             throw new CommandException(
-                    "the " + now.kind().replace("create", "creation") + " has failed: " + now.message() + ".");
+                    "the " + now.kind().replace("create", "creation").replace("accept", "acceptance") + " has failed: "
+                            + now.message() + ".");
         }
         return now.state().equals(wanted)
                 ? Poller.Status.done(now.message())

@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             VolumeBackups.class,
             VolumeSnapshots.class,
             VolumeRecover.class,
+            VolumeAccept.class,
             VolumePassword.class,
             VolumeMove.class,
             VolumeRemove.class

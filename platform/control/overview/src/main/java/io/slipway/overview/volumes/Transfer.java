@@ -34,7 +34,7 @@ final class Transfer {
     /**
      * What the client asks for.
      *
-     * @param kind {@code backup}, {@code restore}, {@code move} or {@code create}
+     * @param kind {@code backup}, {@code restore}, {@code move}, {@code create} or {@code accept}
      * @param volume its id; to create one, its full name
      * @param engine to create one: the volume of an engine whose data it gets
      * @param archive to create one: whether the client sends its content

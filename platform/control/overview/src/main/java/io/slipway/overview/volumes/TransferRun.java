@@ -15,6 +15,7 @@ import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -87,6 +88,7 @@ final class TransferRun {
             message = switch (transfer.order().kind()) {
                 case "backup" -> backup();
                 case "restore" -> restore();
+                case "accept" -> accept();
                 default -> move();
             };
             done = true;
@@ -144,10 +146,10 @@ final class TransferRun {
             } else if (from == null) {
                 transfer.open(writing);
             } else {
-                copy(
-                        permitted(found.only(row -> !row.equals(item.row())).get(from, null))
-                                .row(),
-                        writing);
+                VolumeCatalog.Item source =
+                        permitted(found.only(row -> !row.equals(item.row())).get(from, null));
+                requireLoaded(source);
+                copy(source.row(), writing);
             }
             copying.awaitUnpacked(writing);
             requireNoBlockers(volume);
@@ -159,7 +161,41 @@ final class TransferRun {
                 var unused = decide(all -> all.exchange(held, List.of(target)));
             }
         }
+        return transfer.order().backup() == null ? "" : dumpWarning(target);
+    }
+
+    private String dumpWarning(VolumeLocation restored) {
+        return catalog.find(restored.app(), false, restored.agentId().value()::equals).join().items().stream()
+                .filter(one -> one.row().id().equals(restored.persistenceId()) && one.isStuck())
+                .map(one -> Objects.requireNonNullElse(restored.name(), restored.app()) + ": "
+                        + one.row().note())
+                .findFirst()
+                .orElse("");
+    }
+
+    private String accept() {
+        requireFolder(item);
+        if (!item.isUnloaded()) {
+            return "it had no restored files that waited to be loaded";
+        }
+        committing = true;
+        var unused = catalog.agent(item.row().agentId(), item.row().host())
+                .call(
+                        "accept",
+                        new VolumeCalls.Delete(found.framework(), item.row().id()),
+                        VolumeCalls.Delete.class)
+                .join();
         return "";
+    }
+
+    /** A copy would pass for a whole volume. */
+    private static void requireLoaded(VolumeCatalog.Item one) {
+        if (one.isUnloaded()) {
+            throw new ApiError(
+                    409,
+                    one.row().id() + " has a restored dump that is not loaded yet; let backup.restore load it, or"
+                            + " run 'slipway volume accept' first");
+        }
     }
 
     private void requireNoBlockers(VolumeLocation volume) {
@@ -220,6 +256,7 @@ final class TransferRun {
                 .map(one -> permitted(here.get(one.persistenceId(), null)))
                 .toList();
         sources.forEach(TransferRun::requireFolder);
+        sources.forEach(TransferRun::requireLoaded);
         String unique = context.ids().hex(4);
         List<VolumeLocation> copies = relocate(volumes, transfer.order().to(), unique);
         VolumeLocation target = copies.get(0);

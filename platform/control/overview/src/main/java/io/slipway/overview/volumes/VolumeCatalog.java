@@ -7,6 +7,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.runtime.loop.Failures;
@@ -80,6 +81,16 @@ record VolumeCatalog(
         /** Whether its node has answered that it has no folder for it. */
         boolean isAbsent() {
             return row.note().startsWith(NO_FOLDER);
+        }
+
+        /** Whether it has a restored dump that is not loaded yet. */
+        boolean isUnloaded() {
+            return stored != null && !stored.unloaded().isEmpty();
+        }
+
+        /** Whether that needs a person. */
+        boolean isStuck() {
+            return isUnloaded() && known != null && !getsLoaded(known);
         }
     }
 
@@ -232,7 +243,12 @@ record VolumeCatalog(
                 owned ? at.index() : null,
                 at.containerPath(),
                 at.lost() ? "lost" : state,
-                at.lost() ? at.loss() : stored.isEmpty() && !at.isHostPath() ? missing : note(known),
+                at.lost()
+                        ? at.loss()
+                        : stored.isEmpty() && !at.isHostPath()
+                                ? missing
+                                : stored.flatMap(one -> dumpNote(known, one.unloaded()))
+                                        .orElse(note(known)),
                 at.agentId().value(),
                 at.hostname(),
                 known.task(),
@@ -247,6 +263,28 @@ record VolumeCatalog(
                 true,
                 backups.lastBackup(at.origin()).orElse(null));
         return new Item(row, known, stored.orElse(null));
+    }
+
+    private static boolean getsLoaded(VolumeOperations.Known known) {
+        return known.users().stream()
+                .map(RunSpec::labels)
+                .anyMatch(labels ->
+                        BackupCalls.declaresRestore(labels) || labels.containsKey(BackupCalls.SELF_RESTORING_LABEL));
+    }
+
+    private static Optional<String> dumpNote(VolumeOperations.Known known, List<String> unloaded) {
+        VolumeLocation at = known.location();
+        String name = at.name() != null
+                ? at.name()
+                : at.index() == VolumeLocation.NO_INSTANCE
+                        ? "'" + at.persistenceId() + "'"
+                        : at.app() + " --instance " + at.index() + " --path " + at.containerPath();
+        return Optional.of("its backup has only " + String.join(", ", unloaded)
+                        + (getsLoaded(known)
+                                ? ", which is not loaded yet"
+                                : ", so its users wait. Declare the command that loads it as backup.restore and"
+                                        + " deploy, or start with these files: slipway volume accept " + name))
+                .filter(any -> !unloaded.isEmpty());
     }
 
     private static String note(VolumeOperations.Known known) {

@@ -329,8 +329,9 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
 
     private static Transfer.Order order(HttpRequest request) {
         Transfer.Order order = body(request, Transfer.Order.class);
-        if (!order.kind().matches("backup|restore|move|create")) {
-            throw ApiError.badRequest("kind '" + order.kind() + "': expected backup, restore or move, or create");
+        if (!order.kind().matches("backup|restore|move|create|accept")) {
+            throw ApiError.badRequest(
+                    "kind '" + order.kind() + "': expected backup, restore or move, or create or accept");
         }
         Transfer.FromBackup backup = order.backup();
         if (backup != null && (!order.kind().equals("restore") || order.from() != null)) {
