@@ -139,6 +139,19 @@ public final class Backups {
             return json.get("failed").flag(false);
         }
 
+        /** Whether the schedule leaves it out, because it is lost or for the reason in its {@link #note}. */
+        public boolean skipped() {
+            return json.get("skipped").flag(false);
+        }
+
+        /** Its name, with the instance and the path if it belongs to one. */
+        public String title() {
+            return name()
+                    + instance()
+                            .map(index -> " (instance " + index + ", " + path() + ")")
+                            .orElse("");
+        }
+
         public Optional<Snapshot> last() {
             return Optional.of(json.get("last")).filter(Json::isObject).map(Snapshot::new);
         }

@@ -133,7 +133,7 @@ class DumpRestoreSystemTest {
         awaitText("/v2/apps/replicas?embed=app.lastTaskFailure", "before backup.restore had loaded");
         slipway.awaitProblem("app-failing:/late");
         assertThat(cli(0, "volume list")).contains("\n  its backup has only dump, so its users wait");
-        assertThat(cli(1, "backup run")).contains("the restored dump is not loaded yet");
+        assertThat(cli(1, "backup run")).contains("Not saved  /late (instance 0, data): ", "the restored dump is not loaded yet");
         assertThat(cli(0, "volume snapshots /late --json")).contains("\"number\"").doesNotContainPattern("number\\W+2");
         assertThat(Stream.of("late", "plain", "replicas", "reader")).allMatch(name -> slipway.running(name).isEmpty());
         assertThat(List.of(starts("late"), starts("plain"), starts("reader"))).containsOnly(1L);

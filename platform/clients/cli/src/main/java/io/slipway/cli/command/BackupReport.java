@@ -69,7 +69,17 @@ public record BackupReport(Terminal terminal, boolean json) {
                     .filter(one -> one.last().isPresent() && !one.failed())
                     .count();
             line("Volumes", saved + " of " + all.size() + " backed up; 'slipway volume backups' lists them");
+            all.stream()
+                    .filter(one -> one.last().isEmpty() || one.failed() || one.skipped())
+                    .forEach(one -> line("Not saved", one.title() + ": " + whyNot(one)));
         }
+    }
+
+    private static String whyNot(Backups.DataVolume volume) {
+        if (volume.state().equals("lost")) {
+            return "it was lost with its node";
+        }
+        return volume.failed() || volume.skipped() ? volume.note() : "it waits for its first backup";
     }
 
     /** Shows a status of the API. */

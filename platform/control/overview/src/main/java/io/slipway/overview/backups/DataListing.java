@@ -25,6 +25,7 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
      * @param id empty, like the node, for a volume that was removed
      * @param state present, lost, removed, host-path or external
      * @param failed whether the last attempt has left no backup
+     * @param skipped whether the schedule leaves it out, because it is lost or for the reason in the note
      */
     record DataRow(
             String origin,
@@ -39,6 +40,7 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
             Optional<BackupCalls.Snapshot> last,
             boolean pending,
             boolean failed,
+            boolean skipped,
             String note) {}
 
     /** @param shown decides by the app of a volume */
@@ -83,6 +85,9 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
                 history.last(),
                 history.isPending(),
                 history.owed().isPresent() && !history.failure().isEmpty(),
+                !exemption.isEmpty()
+                        || volume.filter(one -> one.kind() == DataVolume.Kind.LOST)
+                                .isPresent(),
                 Stream.of(history.failure(), exemption, own)
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining("; ")));

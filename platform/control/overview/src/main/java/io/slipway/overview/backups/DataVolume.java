@@ -47,13 +47,17 @@ public record DataVolume(
         }
     }
 
-    /** Returns why it gets no backups; empty if it does. */
-    String exemption(boolean hasBackups) {
+    /**
+     * Returns why it gets no backups; empty if it does.
+     *
+     * @param wasOff whether the last definition that had it switched them off
+     */
+    String exemption(boolean wasOff) {
         if (kind == Kind.HOST_PATH || kind == Kind.EXTERNAL) {
             return (kind == Kind.HOST_PATH ? "a host path" : "an external volume") + " is not backed up";
         }
-        if (users.isEmpty()) { // its definition may have switched them off
-            return hasBackups || title.instance() < 0 ? "" : "no definition has it";
+        if (users.isEmpty()) {
+            return wasOff ? "its last definition switched backups off" : "";
         }
         return values("OFF").allMatch("true"::equals) ? "its definition switches backups off" : "";
     }

@@ -62,7 +62,7 @@ sealed interface VolumeBackupRecord {
     /**
      * The backups of one volume. It outlives the volume for as long as there is one.
      *
-     * @param wanted the last round that has asked for a backup
+     * @param wanted the last round that has asked for a backup; -1, like {@code tried}, if they are switched off
      * @param tried the last round whose backup has ended
      * @param owed since when a good backup is outstanding
      * @param failure of the last attempt; while nothing is owed, it concerns only what followed a good backup
@@ -78,6 +78,15 @@ sealed interface VolumeBackupRecord {
             implements VolumeBackupRecord {
         static History of(DataVolume volume) {
             return new History(volume.origin(), volume.title(), 0, 0, Optional.empty(), Optional.empty(), "");
+        }
+
+        boolean isOff() {
+            return wanted < 0;
+        }
+
+        /** Returns the record that keeps a volume from getting backups also when its definition is gone. */
+        History off() {
+            return new History(origin, title, -1, -1, Optional.empty(), last, "");
         }
 
         boolean isPending() {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     }
 
     String exemption(DataVolume volume) {
-        return volume.exemption(history(volume.origin()).flatMap(History::last).isPresent());
+        return volume.exemption(history(volume.origin()).filter(History::isOff).isPresent());
     }
 
     /** A round follows a good backup of the cluster, which then has the secret and the definitions for it. */
@@ -70,11 +71,20 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     /** Begins a round if one is due, and stops waiting for volumes that are gone or exempt. */
     List<VolumeBackupRecord> plan(ClusterBackups cluster, List<DataVolume> volumes, Instant now) {
         Map<String, DataVolume> covered = new TreeMap<>();
-        volumes.stream()
-                .filter(one ->
-                        one.kind() == DataVolume.Kind.PRESENT && exemption(one).isEmpty())
-                .forEach(one -> covered.put(one.origin(), one));
-        List<VolumeBackupRecord> records = new ArrayList<>(release(covered.keySet()));
+        Set<String> kept = new HashSet<>();
+        List<VolumeBackupRecord> records = new ArrayList<>();
+        for (DataVolume one : volumes) {
+            if (one.kind() == DataVolume.Kind.PRESENT) {
+                kept.add(one.origin());
+                History history = history(one.origin()).orElse(History.of(one));
+                if (exemption(one).isEmpty()) {
+                    covered.put(one.origin(), one);
+                } else if (!history.isOff()) {
+                    records.add(history.off());
+                }
+            }
+        }
+        records.addAll(release(kept));
         if (beginsRound(cluster)) {
             covered.values()
                     .forEach(one -> records.add(

@@ -155,6 +155,27 @@ class VolumeBackupsTest implements DataNodes {
     }
 
     @Test
+    void anOrphanIsBackedUpUnlessItsDefinitionHadSwitchedThatOff() {
+        add("/kafka", 0, DataVolume.Kind.PRESENT, List.of(Map.of("SLIPWAY_BACKUP_OFF", "true")));
+        round();
+        volumes.clear();
+        add("/kafka", 0, DataVolume.Kind.PRESENT, List.of());
+        add("/shop/db", 0, DataVolume.Kind.PRESENT, List.of());
+        log.crash();
+        start();
+        round();
+        assertThat(orders).map(BackupCalls.Take::id).containsExactly("/shop/db0");
+        succeed(0);
+        assertThat(listing().completedRun()).isEqualTo(2);
+        assertThat(listing().volumes()).map(DataListing.DataRow::skipped).containsExactly(true, false);
+
+        volumes.clear();
+        add("/kafka", 0);
+        round();
+        assertThat(orders).map(BackupCalls.Take::id).endsWith("/kafka0");
+    }
+
+    @Test
     void aFailureIsAProblemUntilARetrySucceeds() {
         add("/shop/db", 0);
         round();
