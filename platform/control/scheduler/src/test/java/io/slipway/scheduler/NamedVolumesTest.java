@@ -9,14 +9,18 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.Node;
+import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,6 +206,43 @@ class NamedVolumesTest {
 
         cluster.giveUpLostVolumes();
         cluster.until(() -> cluster.running("/shop/db") == 1);
+    }
+
+    @Test
+    void lostVolumesAreSpreadOverTheNodesThatAppsMayUse() {
+        deploy("db", 1, OWN);
+        deploy("cache", 1, OWN);
+        deploy("api", 1, named("files", true));
+        deploy("gone", 1, named("unused", true));
+        remove("gone", false);
+        List.of("a", "b", "c").forEach(cluster.master::remove);
+        cluster.until(() -> volumes().stream().allMatch(VolumeLocation::lost));
+        VolumeLocation unused = volumes().stream()
+                .filter(one -> "/shop/unused".equals(one.name()))
+                .findFirst()
+                .orElseThrow();
+        cluster.master.agent("public", "cpus(slave_public):4;mem(slave_public):8192;disk(slave_public):1000", "");
+        assertThatThrownBy(() -> recover(unused)).hasMessageContaining("is public or reserved");
+
+        cluster.master.agent("large", "cpus:8;mem:4096;disk:1000;ports:[31000-31099]", "named-volumes:yes");
+        cluster.master.agent("small", "cpus:4;mem:1024;disk:1000;ports:[31000-31099]", "named-volumes:yes");
+        volumes().forEach(this::recover);
+        assertThat(volumes())
+                .map(one -> one.agentId().value())
+                .containsExactlyInAnyOrder("large", "large", "small", "small");
+    }
+
+    private void recover(VolumeLocation lost) {
+        CompletableFuture<Fleet> asked = new CompletableFuture<>();
+        cluster.master.fleet(asked::complete);
+        Fleet fleet = cluster.await(asked);
+        List<Node> nodes = fleet.agents().stream().map(Node::of).toList();
+        List<VolumeLocation> copies = decide(all -> all.relocate(List.of(lost), fleet, nodes, "0a1b2c3d"));
+        VolumeHolds.Hold hold = decide(all -> all.holdFor(lost, "it is restored"));
+        var unused = decide(all -> all.stop(hold));
+        cluster.until(() -> decide(all -> all.isStopped(hold)));
+        assertThat(this.<List<VolumeLocation>>decide(all -> all.exchange(hold, copies)))
+                .hasSize(1);
     }
 
     @Test

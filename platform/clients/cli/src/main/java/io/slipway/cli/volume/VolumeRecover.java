@@ -185,21 +185,23 @@ final class VolumeRecover extends ApiCommand {
         try (TransferWatch watch = new TransferWatch(context(), transfer)) {
             watch.finish();
         }
+        String host = client().backups().data(step.target().app()).volumes().stream()
+                .filter(one -> one.origin().equals(step.target().origin()))
+                .map(DataVolume::host)
+                .findFirst()
+                .orElse(step.target().host());
         if (!json()) {
-            terminal().line("Restored " + text(step) + ".");
+            terminal().line("Restored " + text(step) + ", on " + host + ".");
         }
         return Json.object()
                 .with("name", step.target().name())
                 .with("origin", step.target().origin())
+                .with("host", host)
                 .with("snapshot", step.snapshot().json());
     }
 
     private String text(Step step) {
-        DataVolume volume = step.target();
-        return volume.name()
-                + volume.instance()
-                        .map(index -> " (instance " + index + ", " + volume.path() + ")")
-                        .orElse("") + " from backup " + step.snapshot().number() + ", taken "
+        return step.target().title() + " from backup " + step.snapshot().number() + ", taken "
                 + Format.since(step.snapshot().time(), now()) + " ago";
     }
 }

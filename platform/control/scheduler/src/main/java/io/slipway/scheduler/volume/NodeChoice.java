@@ -3,6 +3,7 @@ package io.slipway.scheduler.volume;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.placement.Constraints;
 import io.slipway.placement.Node;
@@ -18,10 +19,14 @@ import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.launch.UniqueHosts;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -110,9 +115,65 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
      */
     public List<VolumeLocation> relocate(
             Household household, List<VolumeLocation> volumes, List<Node> among, String unique) {
-        List<Node> chosen = admitted(fleet, volumes.get(0).app(), among);
-        if (!household.users().isEmpty() || volumes.stream().anyMatch(one -> !hasOwner(one))) {
+        VolumeLocation first = volumes.get(0);
+        List<Node> nodes = admitted(fleet, first.app(), among);
+        if (household.users().isEmpty() && volumes.stream().noneMatch(this::hasOwner)) {
+            nodes = ordinary(first, nodes);
+        }
+        // Lost volumes return before their users take any room. Placement spreads the instances of one app by itself.
+        if (first.lost()
+                && core.volumes(first.app()).stream()
+                        .noneMatch(one -> hasOwner(one) && !one.lost() && one.index() != first.index())) {
+            for (List<Node> equal : byVolumes(nodes)) {
+                try {
+                    return copies(household, volumes, equal, unique);
+                } catch (ApiError unfit) {
+                    continue; // the last attempt has the reasons of all nodes
+                }
+            }
+        }
+        return copies(household, volumes, nodes, unique);
+    }
 
+    /** Groups nodes by the number of volumes that they have, fewest first. */
+    private Collection<List<Node>> byVolumes(List<Node> nodes) {
+        Map<AgentId, Long> counts = new HashMap<>();
+        core.volumes().forEach(one -> counts.merge(one.agentId(), 1L, Long::sum));
+        return nodes.stream()
+                .collect(Collectors.groupingBy(
+                        node -> counts.getOrDefault(node.agentId(), 0L), TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /**
+     * For a volume that no definition has, the nodes that an app gets without asking for a role, so no public agent. A
+     * move may still take it to another one that is the only choice, for an app that will ask.
+     */
+    private List<Node> ordinary(VolumeLocation volume, List<Node> among) {
+        String team = volume.app().isRoot() ? "" : volume.app().segments().get(0);
+        Set<AgentId> usable = fleet.agents().stream()
+                .filter(one -> one.total()
+                                .filter(part -> part.role().equals(Resources.UNRESERVED)
+                                        || part.role().equals(team))
+                                .milli(Resources.MEM)
+                        > 0)
+                .map(Fleet.Member::id)
+                .collect(Collectors.toSet());
+        List<Node> nodes =
+                among.stream().filter(node -> usable.contains(node.agentId())).toList();
+        if (nodes.isEmpty() && volume.lost() && !among.isEmpty()) {
+            throw new ApiError(
+                    409,
+                    "agent " + among.get(0).hostname()
+                            + " is public or reserved for a role, and no user of the volume asks for that");
+        }
+        return nodes.isEmpty() ? among : nodes;
+    }
+
+    private List<VolumeLocation> copies(
+            Household household, List<VolumeLocation> volumes, List<Node> among, String unique) {
+        List<Node> chosen = among;
+        if (!household.users().isEmpty() || volumes.stream().anyMatch(one -> !hasOwner(one))) {
             chosen = List.of(new NodeChoice(core, fleet.withoutQuotas(), defaultRoles, strategy)
                     .forUsers(
                             household.users(),
