@@ -213,8 +213,10 @@ public final class AgentBackups {
         } finally {
             warnings.addAll(hooks.after(hooked, order.rules().timeout()));
         }
-        BackupCalls.Snapshot taken =
-                new BackupCalls.Snapshot(newest.map(ResticSnapshot::number).orElse(0L) + 1, clock.now(), pass.bytes());
+        BackupCalls.Snapshot taken = new BackupCalls.Snapshot(
+                newest.map(ResticSnapshot::number).orElseGet(() -> highest(order.earlier())) + 1,
+                clock.now(),
+                pass.bytes());
         requireLoaded(folder); // a restore may have come between
         restic.markGood(pass, taken.number());
         try {
@@ -226,6 +228,21 @@ public final class AgentBackups {
             warnings.add("old backups remain, because " + e.getMessage());
         }
         return new BackupCalls.Taken(taken, copy.paused(), String.join("; ", warnings));
+    }
+
+    /** A number must not mean two backups of one volume. An unreadable old repository must not prevent new ones. */
+    private long highest(List<BackupCalls.Repository> repositories) {
+        long highest = 0;
+        for (BackupCalls.Repository one : repositories) {
+            try {
+                highest = snapshots(one).snapshots().stream()
+                        .mapToLong(BackupCalls.Snapshot::number)
+                        .reduce(highest, Math::max);
+            } catch (IOException e) {
+                LOG.warn("cannot continue the numbers of the backups in {}: {}", one, e.getMessage());
+            }
+        }
+        return highest;
     }
 
     /** A backup of a database without its data would become the newest, and in time delete the good ones. */

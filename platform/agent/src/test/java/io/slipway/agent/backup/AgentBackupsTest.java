@@ -32,6 +32,7 @@ class AgentBackupsTest {
     private Path volume;
     private AgentBackups backups;
     private List<String> limitedTo;
+    private List<BackupCalls.Repository> earlier = List.of();
     private BackupCalls.Repository repository;
 
     @BeforeEach
@@ -63,7 +64,8 @@ class AgentBackupsTest {
     private BackupCalls.Taken take(List<String> only, String... exclude) throws Exception {
         BackupCalls.Rules rules = new BackupCalls.Rules(
                 only, List.of(exclude), false, false, Duration.ofSeconds(60), Duration.ofSeconds(60));
-        return backups.take(new BackupCalls.Take("f", "db", repository, rules, new BackupCalls.Keep(2, 0)), volume);
+        return backups.take(
+                new BackupCalls.Take("f", "db", repository, rules, new BackupCalls.Keep(2, 0), earlier), volume);
     }
 
     private Path restore(long number) throws IOException {
@@ -136,6 +138,15 @@ class AgentBackupsTest {
     }
 
     @Test
+    @SlowTest
+    void aCopyOfTheClusterContinuesTheNumbers() throws Exception {
+        take(List.of());
+        earlier = List.of(repository);
+        repository = new BackupCalls.Repository(location("store"), "volumes/copy", "another");
+        assertThat(take(List.of()).snapshot().number()).isEqualTo(2);
+    }
+
+    @Test
     void thePatternsOfASnapshotTellWhatItIsLimitedTo() {
         List<String> only = List.of("all[1].sql", "a/b*/c", "a/d");
         for (List<String> paths : List.of(only, List.<String>of())) {
@@ -166,8 +177,10 @@ class AgentBackupsTest {
     void retentionGoesByNumbersAndSparesForeignSnapshots() {
         List<ResticSnapshot> all = List.of(
                 new ResticSnapshot("ahead", "2090-01-01T00:00:00Z", List.of("slipway", "good", "number=1"), List.of()),
-                new ResticSnapshot("daily", "2030-01-01T10:00:00+01:00", List.of("slipway", "good", "number=9"), List.of()),
-                new ResticSnapshot("newest", "2030-01-02T00:00:00Z", List.of("slipway", "good", "number=10"), List.of()),
+                new ResticSnapshot(
+                        "daily", "2030-01-01T10:00:00+01:00", List.of("slipway", "good", "number=9"), List.of()),
+                new ResticSnapshot(
+                        "newest", "2030-01-02T00:00:00Z", List.of("slipway", "good", "number=10"), List.of()),
                 new ResticSnapshot("torn", "2030-01-02T01:00:00Z", List.of("slipway"), List.of()),
                 new ResticSnapshot("foreign", "2020-01-01T00:00:00Z", List.of(), List.of()));
         assertThat(ResticSnapshot.expired(all, Instant.parse("2030-01-02T02:00:00Z"), new BackupCalls.Keep(2, 2)))

@@ -86,8 +86,13 @@ public final class BackupCalls {
     /** Keeps so many of the newest backups, and the last one of so many days that have one. */
     public record Keep(int newest, int days) {}
 
-    /** {@code /volumes/backup}: a session whose output is {@link Taken}. */
-    public record Take(String framework, String id, Repository repository, Rules rules, Keep keep) {}
+    /**
+     * {@code /volumes/backup}: a session whose output is {@link Taken}.
+     *
+     * @param earlier the repositories of the clusters that this is a copy of, whose numbers its first backup continues
+     */
+    public record Take(
+            String framework, String id, Repository repository, Rules rules, Keep keep, List<Repository> earlier) {}
 
     /**
      * A good backup.

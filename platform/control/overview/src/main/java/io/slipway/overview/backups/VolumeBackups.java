@@ -318,13 +318,16 @@ public final class VolumeBackups {
     }
 
     private void start(ClusterBackups backups, DataVolume volume, long round) {
-        BackupCalls.Repository repository = core.settings()
-                .repositories(backups.location(), volume.origin())
-                .get(0);
+        List<BackupCalls.Repository> all = core.settings().repositories(backups.location(), volume.origin());
         CompletableFuture<BackupCalls.Taken> result = nodes().take(
                         volume.node(),
                         new BackupCalls.Take(
-                                volume.framework(), volume.id(), repository, volume.rules(), backups.keep()));
+                                volume.framework(),
+                                volume.id(),
+                                all.get(0),
+                                volume.rules(),
+                                backups.keep(),
+                                all.subList(1, all.size())));
         Running run = new Running(volume, backups.location(), result);
         running.put(volume.origin(), run);
         var unused = result.whenCompleteAsync(

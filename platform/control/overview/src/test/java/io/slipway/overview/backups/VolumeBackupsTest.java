@@ -213,6 +213,9 @@ class VolumeBackupsTest implements DataNodes {
         series = "second";
         round();
         assertThat(orders.get(0).repository().path()).startsWith("volumes/second/");
+        assertThat(orders.get(0).earlier())
+                .singleElement()
+                .matches(one -> one.path().startsWith("volumes/first/"));
         assertThat(done(backups.find("/shop/db", "/shop/db0")).repository().path())
                 .startsWith("volumes/first/");
     }
