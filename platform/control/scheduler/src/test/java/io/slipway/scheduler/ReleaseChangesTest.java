@@ -19,6 +19,7 @@ import io.slipway.scheduler.release.ReleaseStatus.State;
 import io.slipway.scheduler.tags.ImageUse;
 import io.slipway.scheduler.tags.TagResolver;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -24,7 +24,8 @@ class DumpRestoreSystemTest {
     /** The server notes each start, and only takes a dump while the test lets it. */
     private static final String SERVER = "echo >>@/starts-$NAME; while :; do sleep 1; done";
 
-    private static final String BACKUP = "backup: {before: cp data/rows data/dump, only: dump, after: rm data/dump%s}\n";
+    private static final String BACKUP =
+            "backup: {before: cp data/rows data/dump, only: dump, after: rm data/dump%s}\n";
     private static final String RESTORE = ", restore: 'ls @/open && cat data/dump >>data/rows'";
 
     private static final String APP = """
@@ -70,7 +71,10 @@ class DumpRestoreSystemTest {
     }
 
     private void deploy(String definition) throws IOException {
-        cli(0, "deploy --file " + Files.writeString(folder.resolve("app.yaml"), definition.replace("@", folder.toString())));
+        cli(
+                0,
+                "deploy --file "
+                        + Files.writeString(folder.resolve("app.yaml"), definition.replace("@", folder.toString())));
     }
 
     private static String app(String name, String volume, String more) {
@@ -133,9 +137,13 @@ class DumpRestoreSystemTest {
         awaitText("/v2/apps/replicas?embed=app.lastTaskFailure", "before backup.restore had loaded");
         slipway.awaitProblem("app-failing:/late");
         assertThat(cli(0, "volume list")).contains("\n  its backup has only dump, so its users wait");
-        assertThat(cli(1, "backup run")).contains("Not saved  /late (instance 0, data): ", "the restored dump is not loaded yet");
-        assertThat(cli(0, "volume snapshots /late --json")).contains("\"number\"").doesNotContainPattern("number\\W+2");
-        assertThat(Stream.of("late", "plain", "replicas", "reader")).allMatch(name -> slipway.running(name).isEmpty());
+        assertThat(cli(1, "backup run"))
+                .contains("Not saved  /late (instance 0, data): ", "the restored dump is not loaded yet");
+        assertThat(cli(0, "volume snapshots /late --json"))
+                .contains("\"number\"")
+                .doesNotContainPattern("number\\W+2");
+        assertThat(Stream.of("late", "plain", "replicas", "reader"))
+                .allMatch(name -> slipway.running(name).isEmpty());
         assertThat(List.of(starts("late"), starts("plain"), starts("reader"))).containsOnly(1L);
         assertThat(starts("replicas")).isGreaterThan(before);
 
