@@ -136,7 +136,9 @@ class DumpRestoreSystemTest {
         slipway.start();
         awaitText("/v2/apps/replicas?embed=app.lastTaskFailure", "before backup.restore had loaded");
         slipway.awaitProblem("app-failing:/late");
-        assertThat(cli(0, "volume list")).contains("\n  its backup has only dump, so its users wait");
+        assertThat(cli(0, "volume list"))
+                .contains("\n  its backup has only dump, so its users wait")
+                .containsPattern("(?m)^/re\\w+,/re\\w+ +- ");
         assertThat(cli(1, "backup run"))
                 .contains("Not saved  /late (instance 0, data): ", "the restored dump is not loaded yet");
         assertThat(cli(0, "volume snapshots /late --json"))

@@ -51,7 +51,7 @@ final class VolumeList extends ApiCommand {
         Table table = new Table("APP", "INSTANCE", "NODE", "USED", "SIZE", "STATE", "ID");
         for (Volume one : volumes) {
             table.row(
-                    one.app(),
+                    one.instance().isEmpty() && one.kind().equals("named") ? users(one) : one.app(),
                     one.instance().map(String::valueOf).orElse("-"),
                     one.host(),
                     one.usedBytes().map(VolumeList::bytes).orElse("?"),
@@ -59,22 +59,28 @@ final class VolumeList extends ApiCommand {
                     one.state(),
                     one.id());
             if (!one.names().isEmpty() || one.engine().isPresent()) {
-                table.detail(Stream.of(
-                                one.names().stream().limit(1).map(name -> "named " + name),
-                                one.engine().stream().map(name -> "the engine's volume " + name),
-                                one.users().stream().reduce((some, next) -> some + ", " + next).stream()
-                                        .map(users -> "mounted by " + users))
-                        .flatMap(some -> some)
-                        .collect(Collectors.joining("; ")));
+                table.detail("  "
+                        + Stream.of(
+                                        one.names().stream().limit(1).map(name -> "named " + name),
+                                        one.engine().stream().map(name -> "the engine's volume " + name),
+                                        one.users().stream().reduce((some, next) -> some + ", " + next).stream()
+                                                .map(users -> "mounted by " + users))
+                                .flatMap(some -> some)
+                                .collect(Collectors.joining("; ")));
             }
             if (!one.note().isEmpty()) {
-                table.detail(one.note());
+                table.detail("  " + one.note());
             }
             transfers.stream()
                     .filter(transfer -> transfer.volume().equals(one.id()))
-                    .forEach(transfer -> table.detail(transfer.kind() + ": " + transfer.message()));
+                    .forEach(transfer -> table.detail("  " + transfer.kind() + ": " + transfer.message()));
         }
         return table;
+    }
+
+    /** A named volume belongs to a group, which is no app. One word, so that the columns can be split at spaces. */
+    private static String users(Volume volume) {
+        return volume.users().isEmpty() ? "-" : String.join(",", volume.users());
     }
 
     static String bytes(long bytes) {
