@@ -128,7 +128,7 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
                 try {
                     return copies(household, volumes, equal, unique);
                 } catch (ApiError unfit) {
-                    continue; // the last attempt has the reasons of all nodes
+                    // the last attempt has the reasons of all nodes
                 }
             }
         }
