@@ -80,8 +80,10 @@ class ReleaseHostsSystemTest {
                     .contains("portDefinitions changed", "RestartApplication");
             assertThat(deploy(0, WEB.replace("/web", "/preview"), "--dry-run"))
                     .contains("does not get localhost while /web has it");
-            assertThat(deploy(2, WEB.replace("external", "externl"), "--strict"))
+            assertThat(deploy(0, WEB.replace("external", "externl"), "--dry-run"))
                     .contains("but edge serves external");
+            assertThat(deploy(2, WEB.replace("/web", "/preview"), "--strict")).contains("while /web has it");
+
             noRequestFailsWhileVersionsStartSlowlyOrEnd();
 
             assertThat(cli(0, "app history /web"))

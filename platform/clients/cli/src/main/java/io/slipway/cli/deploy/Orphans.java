@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The apps and pods that run in the groups of a file, which does not have them. Packages are none. */
 record Orphans(Context context, SlipwayClient client) {
-    /** Those of a file. @param needed whether a failure to find them ends the command */
+    /** @param needed whether a failure to find them ends the command */
     List<App> of(Specification file, boolean needed) {
         Set<String> groups = new HashSet<>(Set.of(file.id()));
         file.ids().forEach(id -> groups.add(Member.resolved(id, "..")));

@@ -60,7 +60,7 @@ public record HostNames(List<String> hosts, int port, boolean ofOption, Yaml fro
 
     private static void addOption(
             Yaml at, List<Service> services, Target target, Notes notes, Map<String, HostNames> all) {
-        Map<Yaml, Service> ports = new IdentityHashMap<>();
+        IdentityHashMap<Yaml, Service> ports = new IdentityHashMap<>();
         services.forEach(service -> service.get("ports").items().stream()
                 .filter(port -> port.get("protocol").text().equals("tcp") && Networking.isForAll(port))
                 .forEach(port -> ports.put(port, service)));

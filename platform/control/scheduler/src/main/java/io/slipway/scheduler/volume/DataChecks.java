@@ -136,7 +136,11 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
         }
     }
 
-    static void refuse(String why) {
-        throw ValidationFailure.notValid("/", why + ".");
+    private static void refuse(String why) {
+        throw refusal(why);
+    }
+
+    static ValidationFailure refusal(String why) {
+        return ValidationFailure.notValid("/", why + ".");
     }
 }

@@ -42,7 +42,9 @@ public record EmptyVolumes(
                 .anyMatch(user -> volumes.of(user).contains(volume));
         volumes.atSamePath(Optional.of(before), after)
                 .or(() -> volumes.beside(Optional.of(before), after, List.of(before), used))
-                .ifPresent(DataChecks::refuse);
+                .ifPresent(why -> {
+                    throw DataChecks.refusal(why);
+                });
     }
 
     /** Why a path that has had data would get an empty volume. */
