@@ -123,12 +123,13 @@ class ReleaseHostsSystemTest {
     }
 
     private void aVersionThatAnswersWithErrorsIsNotLiveAndIsAProblem() throws Exception {
-        String failing = QUICK.replace("echo one >index.html", "echo 'P:/:127.0.0.1:1/' >httpd.conf")
-                .replace("-f -p", "-c httpd.conf -f -p");
+        String failing = QUICK.replace(
+                "echo one >index.html",
+                "mkdir cgi-bin; cd cgi-bin; printf '%s\\n' '#!/bin/sh' 'echo HTTP/1.1 500 Failed; echo' >index.cgi; chmod +x index.cgi; cd ..");
         underLoad(() -> {
             assertThat(deploy(4, QUICK.replace("index.html", "other.html"), "--auto-rollback"))
                     .contains("a status such as 404");
-            assertThat(deploy(1, failing, "")).contains("answers worse than before at localhost");
+            assertThat(deploy(1, failing, "")).contains("answers worse than before at localhost", "requests have failed");
             Await.despiteErrors(
                     "the problem",
                     SOON,
