@@ -88,6 +88,29 @@ class ReleaseHostsTest {
     }
 
     @Test
+    void namesNoUrlWithoutItsCertificate() {
+        startEdge();
+        releases.live(WEB);
+        faults = List.of(new Proxies.Fault("/web", "shop.test redirects to HTTPS, but has no certificate", false));
+        cluster.advance(Duration.ofSeconds(1));
+        assertThat(urls("/web")).isEmpty();
+    }
+
+    @Test
+    void aHostThatMovesWithinAReleaseNeedsAnOrder() {
+        startEdge();
+        releases.live(WEB);
+        String moved = WEB.replace("Shop", "old");
+        assertThat(releases.dryRun(moved, PREVIEW).warnings())
+                .singleElement()
+                .asString()
+                .endsWith("add 'dependencies: [/preview]' to /web");
+        assertThat(releases.dryRun(moved.replace("'cmd'", "'dependencies':['/preview'],'cmd'"), PREVIEW)
+                        .warnings())
+                .isEmpty();
+    }
+
+    @Test
     void namesTheHostWhenItIsLate() {
         startEdge();
         routes = false;

@@ -130,6 +130,7 @@ public final class Edges {
         return checked(app).stream()
                 .flatMap(route -> serving(route).stream()
                         .filter(edge -> !edge.reports().isEmpty() && !edge.denies(route))
+                        .filter(edge -> edge.reports().stream().noneMatch(route::lacksCertificateAt))
                         .map(edge -> edge.url(route)))
                 .distinct()
                 .toList();

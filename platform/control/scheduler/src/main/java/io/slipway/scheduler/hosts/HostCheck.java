@@ -62,6 +62,11 @@ public final class HostCheck {
                     .toList();
             edges.serving(route)
                     .forEach(edge -> checkAt(edge, route, own, wanted.getOrDefault(route.claim(), List.of()), review));
+            had.getOrDefault(route.claim(), List.of()).stream()
+                    .filter(old -> own.isEmpty() && givesUpTooEarly(old, route))
+                    .forEach(old -> warnings.add(route.claim() + " moves from " + old.app() + " to " + route.app()
+                            + ", and has no route if the former is replaced first; add 'dependencies: [" + route.app()
+                            + "]' to " + old.app()));
             if (edges.serving(route).isEmpty()
                     && (!otherBalancer || route.groups().isEmpty())) {
                 unserved(
@@ -82,6 +87,16 @@ public final class HostCheck {
                         warnings.stream())
                 .limit(SHOWN_MAX)
                 .toList();
+    }
+
+    /** Whether this release takes a host from one app without waiting for the app that gets it. */
+    private boolean givesUpTooEarly(HostRoute old, HostRoute next) {
+        return released.contains(old.app())
+                && after.runSpec(old.app())
+                        .filter(app -> !app.dependencies().contains(next.app())
+                                && HostRoute.of(app).stream()
+                                        .noneMatch(kept -> kept.claim().equals(old.claim())))
+                        .isPresent();
     }
 
     private static Map<String, List<HostRoute>> claims(Group root) {

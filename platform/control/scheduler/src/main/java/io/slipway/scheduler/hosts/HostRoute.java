@@ -84,6 +84,12 @@ public record HostRoute(
         return passesTls ? "tls://" + host : host + path;
     }
 
+    /** Whether a load balancer reports that it sends clients to HTTPS without having a certificate for them. */
+    boolean lacksCertificateAt(Proxies.EdgeReport report) {
+        return report.about().faults().stream()
+                .anyMatch(fault -> fault.reason().startsWith(host + " redirects to HTTPS, but"));
+    }
+
     /** Whether a load balancer reports that another service has it. All releases of edge use these words. */
     boolean isDeniedBy(Proxies.EdgeReport report) {
         return report.about().faults().stream()

@@ -52,30 +52,32 @@ public record RoutePlanner(
                 refused.add(new Routes.Refused(app.id(), app.configuredAt(), String.valueOf(e.getMessage())));
             }
         }
+        List<List<Wish>> all = List.copyOf(wishes.values());
+        Set<String> superseded = superseded(all, before.served());
         Claims claims = new Claims(
                 before.owners(),
-                wishes.values().stream().map(same -> same.get(0).route()).toList(),
+                all.stream()
+                        .map(same -> same.get(0).route())
+                        .filter(route -> !superseded.contains(route.name()))
+                        .toList(),
                 problems);
         Set<String> served = new HashSet<>();
         Map<String, List<Planned>> services = new LinkedHashMap<>();
-        for (List<Wish> same : wishes.values()) {
+        for (List<Wish> same : all) {
             Route wanted = same.get(0).route();
+            boolean asks = !superseded.contains(wanted.name());
             App version = same.get(0).labels().app();
             Route route = new Route(
                     wanted.name(),
                     wanted.service(),
-                    port(wanted, version, claims, problems),
+                    asks ? port(wanted, version, claims, problems) : 0,
                     wanted.rules().stream()
-                            .filter(rule -> claims.take(rule.toString(), wanted, version))
+                            .filter(rule -> asks && claims.take(rule.toString(), wanted, version))
                             .toList(),
                     wanted.options(),
                     servers(same, before.served(), served, problems));
             services.computeIfAbsent(route.service(), any -> new ArrayList<>())
-                    .add(new Planned(
-                            route,
-                            same.stream()
-                                    .flatMap(wish -> wish.labels().app().tasks().stream())
-                                    .anyMatch(task -> serves(task, before.served()))));
+                    .add(new Planned(route, serves(same, before.served())));
         }
         List<Route> routes =
                 services.values().stream().flatMap(RoutePlanner::inUse).toList();
@@ -85,7 +87,28 @@ public record RoutePlanner(
 
     private record Planned(Route route, boolean serves) {}
 
-    /** While one version serves, the labels of the others have no effect. They keep their claims. */
+    /** The routes that no longer serve, while a later version of their app does. Other apps can have their hosts. */
+    private static Set<String> superseded(List<List<Wish>> routes, Set<String> servedBefore) {
+        Set<String> found = new HashSet<>();
+        Set<String> replaced = new HashSet<>();
+        for (int i = routes.size() - 1; i >= 0; i--) {
+            Wish first = routes.get(i).get(0);
+            if (serves(routes.get(i), servedBefore)) {
+                replaced.add(first.labels().app().id());
+            } else if (replaced.contains(first.labels().app().id())) {
+                found.add(first.route().name());
+            }
+        }
+        return found;
+    }
+
+    private static boolean serves(List<Wish> route, Set<String> servedBefore) {
+        return route.stream()
+                .flatMap(wish -> wish.labels().app().tasks().stream())
+                .anyMatch(task -> serves(task, servedBefore));
+    }
+
+    /** While one version serves, the labels of the others have no effect. Later versions keep their claims. */
     private static Stream<Route> inUse(List<Planned> service) {
         boolean any = service.stream().anyMatch(Planned::serves);
         return service.stream().filter(one -> one.serves() || !any).map(Planned::route);

@@ -124,6 +124,25 @@ class RoutePlannerTest {
     }
 
     @Test
+    void aHostMovesAsSoonAsTheVersionThatHasItStopsServing() {
+        App old = app("/web", 1000, "0_PORT=0;0_VHOST=shop.example", "READY");
+        App heir = app("/heir", 2000, "0_PORT=0;0_VHOST=shop.example", "READY");
+        String other = "0_PORT=0;0_VHOST=old.example";
+        Routes waiting = plan(plan(NONE, old), heir, old, app("/web", 3000, other, "STARTING"));
+        assertThat(waiting.owners()).containsEntry("shop.example", "/web");
+
+        Routes moved = plan(
+                waiting,
+                heir,
+                app("/web", 1000, "0_PORT=0;0_VHOST=shop.example", "STOPPING"),
+                app("/web", 3000, other, "READY"));
+
+        assertThat(moved.all())
+                .extracting(route -> route.service() + route.rules())
+                .containsExactly("/heir[shop.example]", "/web[old.example]");
+    }
+
+    @Test
     void aDeploymentGroupSharesItsRouteWithinItsFolder() {
         String labels = "DEPLOYMENT_GROUP=web;APP_ID=/web;0_PORT=9000";
         Routes routes = plan(
