@@ -21,6 +21,8 @@ public final class RouteAnswers {
     /** Fewer requests decide nothing. */
     public static final int FEW = 5;
 
+    private static final int REJECTED_PER_FAILURE = 5;
+
     private final LongSupplier nanos;
     private final Map<String, Map<String, History>> byApp = new HashMap<>();
 
@@ -66,17 +68,20 @@ public final class RouteAnswers {
             }
             firstFailureNanos = streak.failed() == 0 ? now : firstFailureNanos;
             lastFailureNanos = more.failed() > 0 ? now : lastFailureNanos;
-            sinceLastFailure = more.failureRate() >= 0.5 ? 0 : sinceLastFailure + more.total() - more.failed();
+            // A scanner's 404s must not hide the failures of everybody else, nor make a few errors an outage.
+            sinceLastFailure = more.failed() > 0 && more.failed() >= more.good() ? 0 : sinceLastFailure + more.good();
             streak = streak.plus(more);
             if (streak.failed() == 0
                     || sinceLastFailure >= FEW
-                    || streak.total() - streak.failed() > 1 + streak.total() / 10) {
+                    || streak.good() > 1 + (streak.good() + streak.failed()) / 10
+                    || streak.rejected() > REJECTED_PER_FAILURE * (streak.failed() + FEW)) {
                 streak = Answers.NONE;
             }
         }
 
         boolean isFailing(long now) {
             return streak.failed() >= FEW
+                    && streak.rejected() <= REJECTED_PER_FAILURE * streak.failed()
                     && lastFailureNanos - firstFailureNanos >= FAILING_NANOS
                     && now - lastFailureNanos <= KEPT_NANOS;
         }

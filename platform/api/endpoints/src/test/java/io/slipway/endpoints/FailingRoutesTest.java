@@ -36,6 +36,7 @@ class FailingRoutesTest {
         "60,0,0,5,true",
         "60,0,0,1,true",
         "60,2,0,98,true",
+        "60,0,20,10,true",
         "40,0,0,500,false",
         "600,50,0,50,false",
         "600,0,0,0,false",

@@ -28,6 +28,8 @@ class ReleaseAnswersTest {
     private final TestCluster cluster = releases.cluster;
     private String answers = "-";
     private int second;
+    private String host = "shop.test";
+    private String hostAfter = host;
 
     /** One letter for each second, repeated: good, 404, 500, an open request, none, or a scan beside a good one. */
     private void startClients() {
@@ -41,7 +43,7 @@ class ReleaseAnswersTest {
                     .add(
                             kind == '-'
                                     ? List.of()
-                                    : List.of(new RouteAnswers.Report("/web", "shop.test", got, kind == 'o' ? 1 : 0)));
+                                    : List.of(new RouteAnswers.Report("/web", host, got, kind == 'o' ? 1 : 0)));
         });
     }
 
@@ -53,6 +55,7 @@ class ReleaseAnswersTest {
         releases.start(policy, next);
         cluster.until(() -> cluster.snapshot().deployments().isEmpty(), Duration.ofMinutes(1));
         answers = after;
+        host = hostAfter;
         second = 0;
         return releases.end();
     }
@@ -87,6 +90,15 @@ class ReleaseAnswersTest {
 
         assertThat(end.state()).isEqualTo(State.FAILED);
         assertThat(end.problem().message()).startsWith("/web answers worse than before at shop.test");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"g,5,FAILED", "g,g,LIVE", "5,5,LIVE"})
+    void soItDoesIfTheRouteGetsAnotherHost(String before, String after, State end) {
+        hostAfter = "a.test";
+        assertThat(release(APP, "", APP.replace("shop.test", "a.test,shop.test"), before, after)
+                        .state())
+                .isEqualTo(end);
     }
 
     @Test

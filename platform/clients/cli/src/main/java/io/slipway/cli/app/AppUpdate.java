@@ -3,6 +3,7 @@ package io.slipway.cli.app;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.Kind;
+import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
 import java.io.File;
@@ -72,6 +73,10 @@ public final class AppUpdate extends ChangeCommand {
                                 ? pod.replace(json, force)
                                 : found.update(json, force));
         report(change, List.of(found.id()), "Updated " + found.noun() + " " + found.id());
+        if (!json()
+                && new App(found.definition()).labels().keySet().stream().anyMatch(name -> name.endsWith("_VHOST"))) {
+            terminal().note("What its hosts answer now is not checked; 'slipway deploy' does that.");
+        }
     }
 
     /** Pods take their file without {@code -f} too. */

@@ -70,6 +70,12 @@ final class AnswerCheck {
             Duration elapsed = Duration.between(since, now);
             Map<Route, Answers> after = within(elapsed);
             Map<Route, Answers> recent = within(RECENT);
+            // A route has another name when its first host changes.
+            after.forEach((route, answers) -> {
+                if (answers.total() >= 3 || isWaiting(route)) {
+                    watched.putIfAbsent(route, answers);
+                }
+            });
             List<Comparison> all = watched.keySet().stream()
                     .map(route -> compare(
                             route,
@@ -89,12 +95,20 @@ final class AnswerCheck {
         return routes.hasWaited(route.app().toString(), route.name(), RECENT);
     }
 
+    /** A route with a new name is compared with all that its app had. */
+    private static Answers earlier(Map<Route, Answers> all, Route route) {
+        return all.getOrDefault(
+                route,
+                all.entrySet().stream()
+                        .filter(one -> one.getKey().app().equals(route.app()))
+                        .map(Map.Entry::getValue)
+                        .reduce(Answers.NONE, Answers::plus));
+    }
+
     private Comparison compare(Route route, Answers after, Answers recent, Duration elapsed) {
-        Answers old = before.getOrDefault(route, Answers.NONE);
-        double limit = MARGIN
-                + Math.max(
-                        old.failureRate(),
-                        justBefore.getOrDefault(route, Answers.NONE).failureRate());
+        Answers old = earlier(before, route);
+        double limit =
+                MARGIN + Math.max(old.failureRate(), earlier(justBefore, route).failureRate());
         boolean settled = elapsed.compareTo(LEAST) >= 0;
         boolean over = elapsed.compareTo(MOST) >= 0;
         if (settled
