@@ -58,6 +58,11 @@ class DataLeftBehindTest {
         assertThatThrownBy(() -> releases.start("", renamed)).hasMessageContainingAll(words);
         absent(false, true);
         assertThatThrownBy(() -> releases.start("", renamed)).hasMessageContainingAll(words);
+        assertThatThrownBy(
+                        () -> releases.start("", definition(kind, volume, "db").replace("/shop/", "/shop/new/")))
+                .hasMessageContainingAll(
+                        "slipway volume backup /shop/db data.tar.gz", "slipway volume create /shop/new/db")
+                .hasMessageNotContaining("volume rename");
         assertThat(releases.dryRun(renamed.replace("/shop/", "/lab/")).warnings())
                 .as("another team")
                 .isEmpty();
@@ -76,6 +81,23 @@ class DataLeftBehindTest {
 
         assertThatThrownBy(() -> cluster.await(cluster.api().updateGroup(update, false, TestCluster.PLAIN)))
                 .hasMessageContaining("/shop/orders would start with an empty volume");
+    }
+
+    @Test
+    void aVolumeThatIsReplacedInTwoStepsIsNamedInBoth() {
+        String first = definition("app", "named", "db");
+        releases.live(first);
+
+        assertThat(releases.live("{'id':'/shop/db','cmd':'db'}").deployment().remarks())
+                .singleElement()
+                .asString()
+                .contains("no longer has a volume at data", "/shop/db is kept");
+        assertThat(releases.live(first.replace("'name':'db'", "'name':'rows'"))
+                        .deployment()
+                        .remarks())
+                .singleElement()
+                .asString()
+                .contains("starts with an empty volume at data, and /shop/db still exists");
     }
 
     @Test

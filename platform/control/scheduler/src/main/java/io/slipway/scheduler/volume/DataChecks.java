@@ -55,6 +55,10 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                 neighbours(app, named).forEach(review::checkVolumesOf);
             }
         }
+        earlier.stream()
+                .filter(DataChecks::hasData)
+                .forEach(before -> after.runSpec(before.id())
+                        .ifPresent(app -> warnings.addAll(volumes().dropped(before, app))));
         return warnings;
     }
 
@@ -78,8 +82,12 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
     private static List<RunSpec> withData(GroupChanges changes) {
         return changes.apps().stream()
                 .flatMap(change -> Stream.ofNullable(change.after()))
-                .filter(app -> app.isResident() || !DataUse.of(app).equals(DataUse.NONE))
+                .filter(DataChecks::hasData)
                 .toList();
+    }
+
+    private static boolean hasData(RunSpec app) {
+        return app.isResident() || !DataUse.of(app).equals(DataUse.NONE);
     }
 
     private EmptyVolumes volumes() {

@@ -104,15 +104,32 @@ public record EmptyVolumes(
     Optional<String> besideOrphan(Optional<RunSpec> before, RunSpec app, Predicate<VolumeLocation> used) {
         return fresh(before, app).keySet().stream()
                 .flatMap(path -> all.get().stream()
-                        .filter(one -> one.index() >= 0
-                                && one.containerPath().equals(path)
-                                && isNear(one.app(), app.id(), true)
-                                && !used.test(one))
+                        .filter(one -> mayHaveBeenAt(one, app.id(), path) && !used.test(one))
                         .map(left -> app.id() + " starts with an empty volume at " + path + ", and "
                                 + describe(left)
                                 + " still exists; 'slipway volume list --orphans' shows it, and"
                                 + " 'slipway volume rename' lets an app mount it"))
                 .findFirst();
+    }
+
+    /** Nothing records where a named volume was mounted. */
+    private static boolean mayHaveBeenAt(VolumeLocation volume, PathId app, String path) {
+        return volume.index() >= 0
+                ? volume.containerPath().equals(path) && isNear(volume.app(), app, true)
+                : volume.name() != null && volume.app().equals(app.parent());
+    }
+
+    /** The warnings for the paths at which an app goes on without the volume that it had. */
+    List<String> dropped(RunSpec before, RunSpec app) {
+        Map<String, Mounted> had = mounts(before);
+        had.keySet().removeAll(mounts(app).keySet());
+        List<VolumeLocation> kept = of(app);
+        return had.entrySet().stream()
+                .flatMap(mount -> mount.getValue().volume.stream()
+                        .filter(volume -> !kept.contains(volume))
+                        .map(volume -> app.id() + " no longer has a volume at " + mount.getKey()
+                                + ", so what it writes there ends with each task; " + describe(volume) + " is kept"))
+                .toList();
     }
 
     /** In one group; or moved within a team, with its name and its path. */
@@ -138,7 +155,13 @@ public record EmptyVolumes(
         String removal =
                 "'slipway " + (old instanceof PodDefinition ? "pod" : "app") + " remove " + old.id() + " --wait'";
         List<String> steps = new ArrayList<>();
-        if (!name.equals(left.name())) {
+        if (!old.id().parent().equals(app.id().parent())) { // a volume cannot leave its group
+            String own = Objects.requireNonNullElse(
+                    creatable, NamedVolume.fullName(app.id().parent(), NamedVolume.shortName(name)));
+            steps.add("run 'slipway app stop " + old.id() + " --wait', 'slipway volume backup "
+                    + Objects.requireNonNullElse(left.name(), old.id().toString())
+                    + " data.tar.gz' and 'slipway volume create " + own + " --from data.tar.gz'");
+        } else if (!name.equals(left.name())) {
             steps.add("run '" + rename(left, name) + "'");
         }
         if (!old.id().equals(app.id())) {
