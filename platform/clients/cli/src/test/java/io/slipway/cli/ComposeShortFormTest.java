@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,40 @@ class ComposeShortFormTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        volums: ['data:/data']   | would lose that value
+        port: 80, host: [a.test] | would lose that value
+        storage: fast            | is not supported and has no effect
+        """)
+    void aMisspeltFieldDropsNothingThatRuns(String fields, String said) {
+        door.on("GET /v2/apps", 200, """
+            {"apps": [{"id": "/g/web", "labels": {"HAPROXY_0_VHOST": "a.test"},
+              "container": {"volumes": [{"containerPath": "/data", "mode": "RW", "named": {"name": "data"}}]}}]}""");
+
+        CommandRun run = CommandRun.withInput(
+                door.on("GET /ping", 200, ""),
+                "services:\n  web: {image: web, x-slipway: {" + fields + "}}",
+                "import",
+                "-",
+                "--group",
+                "/g");
+
+        assertThat(run.err()).contains("standard input:2", said);
+        assertThat(run.exitCode()).isEqualTo(said.contains("lose") ? 2 : 0);
+    }
+
+    @Test
+    void theLimitOfAPolicyFollowsItsMemory() {
+        door.on("GET /ping", 200, "")
+                .on("GET /system/v1/policies/effective", 200, "{\"enforce\": true, \"confined\": true}");
+
+        CommandRun run = CommandRun.withInput(
+                door, "services:\n  web: {image: web, x-slipway: {mem: 64Mi}}", "import", "-", "--group", "/g");
+
+        assertThat(run.err()).contains("so it gets 256 MiB");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         --host a.test | ports: ['222:22', '3000:3000']                              | HAPROXY_1_VHOST:a.test             | HAPROXY_1_PORT:3000
         --host a.test | ports: ['5230:5230']                                        | HAPROXY_0_PORT:0                   | warning
@@ -36,6 +71,7 @@ class ComposeShortFormTest {
         --group /g    | x-slipway: {mem: 1Gi, env: {A: {fromSecret: g/a}}}          | source:g/a                         | 1Gi
         --group /g    | x-slipway: {volumes: ['data:/data'], drainDelay: 1m}        | SLIPWAY_DRAIN_DELAY:60             | warning
         --group /g    | x-slipway: {volumes: [data]}                                | c.yaml:2: x-slipway/volumes(0): got | HAPROXY
+        --group /g    | x-slipwy: {hosts: b.test}                                   | did you mean 'x-slipway'           | HAPROXY
         --group /g    | x-slipway: {tls: true}                                      | has no effect without              | HTTPS
         """)
     void hasAnEffectOrSaysWhyNot(String option, String fields, String present, String absent) throws IOException {

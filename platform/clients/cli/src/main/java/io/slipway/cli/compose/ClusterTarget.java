@@ -2,6 +2,9 @@ package io.slipway.cli.compose;
 
 import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.Kind;
+import io.slipway.cli.definition.LostFields;
+import io.slipway.cli.definition.Member;
+import io.slipway.cli.definition.Misspellings;
 import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.client.App;
 import io.slipway.client.Node;
@@ -23,6 +26,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Answers a translation from the facts of a cluster, and from the given sources of images and secrets. */
 record ClusterTarget(
@@ -134,8 +138,18 @@ record ClusterTarget(
     @Override
     public Json longForm(Json app, BiConsumer<String, String> faults) {
         TranslatedDefinition translated = TranslatedDefinition.of(app, Kind.APP);
-        translated.faults().stream()
-                .filter(Fault::preventsTranslation)
+        Function<Member, Json> running = member -> facts.present().stream()
+                .filter(one -> one.id().equals(member.id()))
+                .map(App::json)
+                .findFirst()
+                .orElse(Json.MISSING);
+        Stream.of(
+                        translated.faults().stream()
+                                .filter(Fault::preventsTranslation)
+                                .toList(),
+                        Misspellings.dropping(translated, running, false),
+                        LostFields.inAnyForm(translated, running))
+                .flatMap(List::stream)
                 .forEach(fault -> faults.accept(fault.path().steps().get(0).toString(), "x-slipway" + fault.inWords()));
         return translated.json();
     }

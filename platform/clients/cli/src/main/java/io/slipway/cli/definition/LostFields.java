@@ -26,8 +26,13 @@ public final class LostFields {
 
     /** @param running the present definition, or a missing value; only asked about members with an unknown field */
     public static List<Fault> of(TranslatedDefinition file, Function<Member, Json> running) {
+        return file.isShort() ? inAnyForm(file, running) : List.of();
+    }
+
+    /** The same for a definition that may have no short field. In that case only running values count. */
+    public static List<Fault> inAnyForm(TranslatedDefinition file, Function<Member, Json> running) {
         List<Fault> found = new ArrayList<>();
-        for (Member member : file.isShort() ? file.members() : List.<Member>of()) {
+        for (Member member : file.members()) {
             for (Fault fault : file.faults()) {
                 if (fault.isUnknown() && fault.path().from(member.path()).isPresent()) {
                     cost(file, member, fault.path(), running)
@@ -46,7 +51,8 @@ public final class LostFields {
             TranslatedDefinition file, Member member, FieldPath field, Function<Member, Json> running) {
         Set<String> words = new HashSet<>(Set.of(field.name()));
         addWords(field.in(file.written()), words);
-        if (STORAGE.matcher(field.name()).matches() || words.stream().anyMatch(MOUNT.asMatchPredicate())) {
+        if (file.isShort()
+                && (STORAGE.matcher(field.name()).matches() || words.stream().anyMatch(MOUNT.asMatchPredicate()))) {
             return Optional.of("The data would end with each task; write a volume as 'volumes: [data:/data]'");
         }
         Set<String> lost = new HashSet<>();

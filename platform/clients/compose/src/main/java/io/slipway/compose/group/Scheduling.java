@@ -130,6 +130,19 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
     private void memory(Yaml reservation, Yaml limit) {
         long most = notes.attempt(() -> Quantities.mebibytes(limit), () -> 0L);
         long booked = Quantities.mebibytes(reservation);
+        Yaml own = service.get(Service.EXTENSION, "mem");
+        if (own.isScalar()) { // it replaces the reservation, so the limit of a policy has to follow it
+            booked = target.longForm(
+                            Json.object()
+                                    .with(
+                                            "mem",
+                                            own.text().matches("[0-9]{1,9}")
+                                                    ? Json.parse(own.text().replaceFirst("^0+(?=.)", ""))
+                                                    : Json.of(own.text())),
+                            (field, why) -> {})
+                    .get("mem")
+                    .number(booked);
+        }
         if (booked == 0) {
             booked = most > 0 ? Math.max(Math.min(most, DEFAULT_MIB), (most + BURST - 1) / BURST) : DEFAULT_MIB;
         }

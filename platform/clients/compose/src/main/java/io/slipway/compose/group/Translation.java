@@ -5,6 +5,7 @@ import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Quantities;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.runtime.words.Suggestions;
 import io.slipway.yaml.Place;
 import io.slipway.yaml.Yaml;
 import java.nio.file.Path;
@@ -199,6 +200,14 @@ public final class Translation {
 
     private Draft draft(Service service) {
         notes.others(service.yaml(), FIELDS);
+        service.yaml().fields().forEach((name, value) -> {
+            if (name.startsWith("x-")
+                    && !name.equals(Service.EXTENSION)
+                    && name.length() > 7
+                    && Suggestions.nearest(name, List.of(Service.EXTENSION)).isPresent()) {
+                notes.add(value, "'" + name + "' has no effect; did you mean '" + Service.EXTENSION + "'?");
+            }
+        });
         Draft draft = new Draft(service);
         draft.label(SERVICE_LABEL, service.name(), service.yaml());
         draft.label(AppDefinition.PORT_VARIABLES_LABEL, "false", service.yaml());
