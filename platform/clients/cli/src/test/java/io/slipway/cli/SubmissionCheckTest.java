@@ -50,15 +50,15 @@ class SubmissionCheckTest {
             app update /shop/web | {hosts: a, labels: {a: b}}                                 | /shop/web would lose
             deploy               | {id: /shop/web, cmd: serve, hosts: a, tls: always}         | /shop/web would lose
             deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, TOKEN: {fromSecret: a}} | /shop/db would lose
-        deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, variables: {TOKEN: b}} | /shop/db would lose
-        deploy               | {id: /shop/db, cmd: serve, health: /, interval: 30}         | /shop/db would lose
-        group update /shop   | {apps: [{id: db, cmd: serve, mem: 1Gi, TOKEN: a}]}          | /shop/db would lose
-        deploy               | {id: new, image: b, volume: data}                           | would end with each task
-        deploy               | {id: new, image: b, binds: ['data:/data']}                  | would end with each task
-        job add              | {id: new, run: {image: b}, volumes: ['data:/data']}         | would end with each task
-        deploy               | {id: new, containers: [{name: a, image: b, volumes: [a]}]}  | 'volumeMounts'
-        deploy               | {id: new, image: b, volumes: ['./data:/data']}              | needs the long form
-        deploy               | {id: new, image: b, volumes: ['data:/data:z']}              | expected ro, shared
+            deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, variables: {TOKEN: b}} | /shop/db would lose
+            deploy               | {id: /shop/db, cmd: serve, health: /, interval: 30}         | /shop/db would lose
+            group update /shop   | {apps: [{id: db, cmd: serve, mem: 1Gi, TOKEN: a}]}          | /shop/db would lose
+            deploy               | {id: new, image: b, volume: data}                           | would end with each task
+            deploy               | {id: new, image: b, binds: ['data:/data']}                  | would end with each task
+            job add              | {id: new, run: {image: b}, volumes: ['data:/data']}         | would end with each task
+            deploy               | {id: new, containers: [{name: a, image: b, volumes: [a]}]}  | 'volumeMounts'
+            deploy               | {id: new, image: b, volumes: ['./data:/data']}              | needs the long form
+            deploy               | {id: new, image: b, volumes: ['data:/data:z']}              | expected ro, shared
             deploy               | {id: old, image: b, health: ok}                            | expected a path
             deploy               | {id: old, cmd: serve, mem: 1Gi, tls: true}                 | needs hosts
             deploy               | {id: old, image: b, release: {steps: [10]}}                | need the strategy
@@ -79,11 +79,11 @@ class SubmissionCheckTest {
     @CsvSource(delimiter = '|', textBlock = """
             cmd: serve                                     | image: {name: b}
             cmd: serve                                     | health: ok
-        cmd: serve                                     | hosts: [db1]
-        cmd: serve                                     | image: b
-        cmd: serve                                     | volumes: [{containerPath: a}]
-        container: {docker: {image: b}}                | port: 80
-        container: {docker: {image: b}}                | image: c
+            cmd: serve                                     | hosts: [db1]
+            cmd: serve                                     | image: b
+            cmd: serve                                     | volumes: [{containerPath: a}]
+            container: {docker: {image: b}}                | port: 80
+            container: {docker: {image: b}}                | image: c
             cmd: serve                                     | tls: true
             cmd: serve                                     | hosts: a, tls: always
             cmd: serve                                     | image: b, hosts: a

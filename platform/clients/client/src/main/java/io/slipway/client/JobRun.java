@@ -35,7 +35,10 @@ public record JobRun(Json json) {
 
     /** Why it waits, failed or was skipped; may be empty. */
     public String reason() {
-        return json.get("reason").text("");
+        String own = json.get("reason").text("");
+        return own.isEmpty() && !hasEnded() && !status().equals("ACTIVE") && !tasks().isEmpty()
+                ? tasks().get(tasks().size() - 1).get("message").text("")
+                : own;
     }
 
     /** Its tasks, the latest last. */

@@ -129,7 +129,8 @@ class ReleaseHostsSystemTest {
         underLoad(() -> {
             assertThat(deploy(4, QUICK.replace("index.html", "other.html"), "--auto-rollback"))
                     .contains("a status such as 404");
-            assertThat(deploy(1, failing, "")).contains("answers worse than before at localhost", "requests have failed");
+            assertThat(deploy(1, failing, ""))
+                    .contains("answers worse than before at localhost", "requests have failed");
             Await.despiteErrors(
                     "the problem",
                     SOON,

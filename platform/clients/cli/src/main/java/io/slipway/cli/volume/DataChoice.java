@@ -2,8 +2,9 @@ package io.slipway.cli.volume;
 
 import io.slipway.cli.app.Apps;
 import io.slipway.cli.command.CommandException;
-import io.slipway.client.Backups;
 import io.slipway.client.Backups.DataVolume;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Volumes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,22 +37,39 @@ final class DataChoice {
                 && (path == null || volume.path().equals(path));
     }
 
-    DataVolume one(Backups backups) {
+    DataVolume one(SlipwayClient client) {
         if (name.isEmpty()) {
             throw CommandException.usage("name a VOLUME; 'slipway volume backups' lists them.");
         }
-        return named(
-                name, backups.data("/").volumes().stream().filter(this::allows).toList());
+        List<DataVolume> all = client.backups().data("/").volumes().stream()
+                .filter(this::allows)
+                .toList();
+        if (name.contains("#") || !matching(name, all).isEmpty()) {
+            return named(name, all);
+        }
+        List<String> mounted = client.volumes().list(Volumes.groupOf(group()), false).volumes().stream()
+                .filter(one -> one.users().contains(group()))
+                .flatMap(one -> one.names().stream().limit(1))
+                .toList();
+        if (mounted.size() > 1) {
+            throw CommandException.usage(
+                    group() + " mounts several volumes; name one of " + String.join(", ", mounted) + ".");
+        }
+        return named(mounted.isEmpty() ? name : mounted.get(0), all);
     }
 
-    /** A name means a removed volume only if no other one has it. */
-    static DataVolume named(String name, List<DataVolume> all) {
-        List<DataVolume> matching = all.stream()
+    private static List<DataVolume> matching(String name, List<DataVolume> all) {
+        return all.stream()
                 .filter(one -> one.state().matches("present|lost|removed"))
                 .filter(one ->
                         List.of(one.id(), one.origin(), one.name(), one.app()).contains(name)
                                 || List.of(one.name(), one.app()).contains("/" + name))
                 .toList();
+    }
+
+    /** A name means a removed volume only if no other one has it. */
+    static DataVolume named(String name, List<DataVolume> all) {
+        List<DataVolume> matching = matching(name, all);
         List<DataVolume> existing =
                 matching.stream().filter(one -> !one.id().isEmpty()).toList();
         List<DataVolume> found = existing.isEmpty() ? matching : existing;

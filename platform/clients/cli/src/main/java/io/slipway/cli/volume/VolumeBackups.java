@@ -8,6 +8,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.Backups;
 import io.slipway.client.Backups.DataVolume;
 import io.slipway.client.Backups.Snapshot;
+import io.slipway.client.Volumes;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -28,6 +29,11 @@ final class VolumeBackups extends ApiCommand {
     @Override
     protected void run() {
         Backups.Data data = client().backups().data(Apps.absolute(path));
+        if (data.volumes().isEmpty()
+                && !path.equals("/")
+                && Apps.findAppOrPod(client(), Apps.absolute(path)).isPresent()) {
+            data = client().backups().data(Volumes.groupOf(Apps.absolute(path))); // named volumes belong to the group
+        }
         if (json()) {
             terminal().json(data.json());
             return;

@@ -21,7 +21,7 @@ final class VolumePassword extends ApiCommand {
 
     @Override
     protected void run() {
-        Json access = client().backups().password(choice.one(client().backups()));
+        Json access = client().backups().password(choice.one(client()));
         if (json()) {
             terminal().json(access);
         } else {

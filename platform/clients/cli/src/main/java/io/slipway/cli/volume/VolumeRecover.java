@@ -121,7 +121,7 @@ final class VolumeRecover extends ApiCommand {
                             + "'"));
             return inState("lost").toList();
         }
-        DataVolume target = choice.one(client().backups());
+        DataVolume target = choice.one(client());
         if (target.id().isEmpty()) {
             throw new CommandException("this volume was removed. Deploy an app with a volume, and run:"
                     + " slipway volume recover VOLUME --from '"

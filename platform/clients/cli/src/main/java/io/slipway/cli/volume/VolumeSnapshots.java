@@ -25,7 +25,7 @@ final class VolumeSnapshots extends ApiCommand {
 
     @Override
     protected void run() {
-        List<Snapshot> all = client().backups().snapshots(choice.one(client().backups()));
+        List<Snapshot> all = client().backups().snapshots(choice.one(client()));
         if (json()) {
             terminal().json(Json.array(all.stream().map(Snapshot::json).toList()));
         } else if (all.isEmpty()) {
