@@ -53,7 +53,7 @@ class ShortFormTest {
             volumes: ['a:b']                                     | container: {type: MESOS, volumes: [{containerPath: b, mode: RW, named: {name: a}}]}
             image: b, volumes: ['a:/b:ro,1Gi']                   | container: {docker: {image: b}, volumes: [{containerPath: /b, mode: RO, named: {name: a, size: 1024}}]}
             run: {volumes: ['a:b:shared']}                       | run: {volumes: [{containerPath: b, mode: RW, named: {name: a, shared: true}}]}
-            containers: [{name: c, volumeMounts: ['a:b']}] | containers: [{name: c, volumeMounts: [{name: a, mountPath: b, readOnly: false}]}], volumes: [{name: a, named: {name: a}}]
+            containers: [{name: c, volumeMounts: ['a:b']}] | containers: [{name: c, volumeMounts: [{name: a,mountPath: b,readOnly: false}]}],volumes: [{name: a,named: {name: a}}]
             image: b, container: {docker: {image: b}}            | container: {docker: {image: b}}
             image: b, container: {volumes: [{hostPath: /a}]}     | container: {volumes: [{hostPath: /a}], docker: {image: b}}
             hosts: a, labels: {HAPROXY_GROUP: internal}          | labels: {HAPROXY_GROUP: internal, HAPROXY_0_VHOST: a}
