@@ -74,7 +74,7 @@ public final class AppUpdate extends ChangeCommand {
                                 : found.update(json, force));
         report(change, List.of(found.id()), "Updated " + found.noun() + " " + found.id());
         if (!json()
-                && new App(found.definition()).labels().keySet().stream().anyMatch(name -> name.endsWith("_VHOST"))) {
+                && new App(found.json()).labels().keySet().stream().anyMatch(name -> name.endsWith("_VHOST"))) {
             terminal().note("What its hosts answer now is not checked; 'slipway deploy' does that.");
         }
     }
