@@ -85,7 +85,11 @@ builds() {
 deploy_with_stray_hosts() {
   api PUT /v2/apps/note '{"cmd":"true","instances":0}' >/dev/null
   echo '{"id":"/note","cmd":"true","instances":0,"hosts":["admin.example"]}' >note.json
-  slipway deploy -f note.json >/dev/null 2>&1 || echo refused
+  if ! slipway deploy -f note.json >/dev/null 2>&1; then
+    echo refused
+    echo '{"id":"/note","cmd":"true","instances":0}' >note.json
+    slipway deploy -f note.json >/dev/null 2>&1 # Later examples list the releases.
+  fi
   api GET /v2/apps/note | grep -o admin.example
   api DELETE '/v2/apps/note?force=true' >/dev/null
 }
