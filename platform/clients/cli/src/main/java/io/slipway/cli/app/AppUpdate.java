@@ -73,8 +73,7 @@ public final class AppUpdate extends ChangeCommand {
                                 ? pod.replace(json, force)
                                 : found.update(json, force));
         report(change, List.of(found.id()), "Updated " + found.noun() + " " + found.id());
-        if (!json()
-                && new App(found.json()).labels().keySet().stream().anyMatch(name -> name.endsWith("_VHOST"))) {
+        if (!json() && new App(found.json()).labels().keySet().stream().anyMatch(name -> name.endsWith("_VHOST"))) {
             terminal().note("What its hosts answer now is not checked; 'slipway deploy' does that.");
         }
     }
