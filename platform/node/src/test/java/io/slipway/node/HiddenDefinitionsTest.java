@@ -222,6 +222,9 @@ class HiddenDefinitionsTest extends TlsCluster {
         // A part of this list would let a registry delete what other teams need.
         expect(reader, "/slipway/v1/images", "shop", text -> text.startsWith("403"));
         expect(reader, "/slipway/v1/images/removed-teams", "shop", text -> text.startsWith("403"));
+        // A node counts the connections to the virtual IPs of all teams.
+        expect(reader, "/net/v1/vips/node", "shop", text -> text.startsWith("403"));
+        expect(reader, "/agent/AGENT/net/v1/vips/node", "shop", text -> text.startsWith("403"));
         List<String> others = new ArrayList<>(List.of(WITHOUT_DEFINITIONS.split("\\s+")));
         for (Component component : Components.PATHS.components()) {
             for (Route route : component.base().isEmpty() ? component.routes() : List.<Route>of()) {
@@ -229,7 +232,7 @@ class HiddenDefinitionsTest extends TlsCluster {
                         route.template().text().replace("{agent}", "AGENT").replaceAll("\\|[^/]+", "");
                 // The others are listed above, or need more than a role.
                 if (route.need() == Need.VIEW
-                        && !path.matches(".*[{*].*|.*/overview/(stream|users|audit|tokens)|.*/v1/images.*")) {
+                        && !path.matches(".*[{*].*|.*/overview/(stream|users|audit|tokens)|.*/v1/images.*|.*/vips/node")) {
                     others.add(route.methods().contains("GET") ? path : path + ":");
                 }
             }
