@@ -92,7 +92,7 @@ class EdgeSystemTest {
                     .as("a further order with the stored account")
                     .isNotEqualTo(first);
             assertThat(cluster.awaitProblem("app-failing:/deaf").toString())
-                    .contains("critical", "1 of 1 ready; edge on", "no working backend");
+                    .contains("critical", "1 of 1 ready; still, edge on", "no working backend");
             cli("package", "uninstall", "edge");
             Slipway.await("the end of HAProxy", SOON, () -> get().contains("ConnectException") ? true : null);
         } finally {
