@@ -28,6 +28,7 @@
         <module>platform/api/mesos-api</module>
         <module>platform/api/marathon-api</module>
         <module>platform/api/cosmos-api</module>
+        <module>platform/api/client</module>
         <module>platform/api/endpoints</module>
         <module>platform/api/placement</module>
         <module>platform/api/framework</module>
@@ -54,7 +55,6 @@
         <module>platform/control/problems</module>
         <module>platform/control/overview</module>
         <module>platform/control/ui</module>
-        <module>platform/clients/client</module>
         <module>platform/clients/compose</module>
         <module>platform/clients/cli</module>
         <module>platform/clients/testcontainers</module>

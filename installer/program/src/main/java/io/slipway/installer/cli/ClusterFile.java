@@ -1,7 +1,6 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.http.tls.CertificateNames;
 import io.slipway.http.tls.NodeTls;
@@ -11,6 +10,7 @@ import io.slipway.installer.inventory.Problem;
 import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.pem.Pem;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
 import io.slipway.runtime.time.Clock;

@@ -1,12 +1,12 @@
 package io.slipway.installer.cli;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
 import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,7 +1,6 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.installer.fleet.Fleet;
 import io.slipway.installer.host.LocalHosts;
 import io.slipway.installer.inventory.Inventory;
@@ -16,6 +15,7 @@ import io.slipway.installer.rollout.Rollout;
 import io.slipway.installer.ssh.SshHosts;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

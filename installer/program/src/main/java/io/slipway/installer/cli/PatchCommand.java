@@ -2,7 +2,6 @@ package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
@@ -10,6 +9,7 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.patch.Patch;
 import io.slipway.installer.patch.PatchOrder;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

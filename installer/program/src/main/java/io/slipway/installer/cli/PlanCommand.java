@@ -1,7 +1,6 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
@@ -9,6 +8,7 @@ import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.Rollout;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

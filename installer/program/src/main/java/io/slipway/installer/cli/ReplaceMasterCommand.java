@@ -1,7 +1,6 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.InventoryReader;
@@ -16,6 +15,7 @@ import io.slipway.installer.rollout.NodeRemoval;
 import io.slipway.installer.rollout.Rollout;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Machine;
 import io.slipway.client.json.Json;
@@ -10,6 +9,7 @@ import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.machines.JoinedMachines;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

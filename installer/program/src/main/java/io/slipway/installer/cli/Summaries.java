@@ -1,6 +1,5 @@
 package io.slipway.installer.cli;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
@@ -10,6 +9,7 @@ import io.slipway.installer.credentials.FirstUser;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.Rollout;
+import io.slipway.runtime.text.Format;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DataGuard;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.installer.fleet.Outcome;
@@ -13,6 +12,7 @@ import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.rollout.MasterHistory;
 import io.slipway.installer.steps.Ownership;
 import io.slipway.installer.steps.Removal;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Problem;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import picocli.CommandLine.Command;
 

@@ -1,11 +1,11 @@
 package io.slipway.installer.machines;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.JoinToken;
 import io.slipway.client.Machine;
 import io.slipway.client.SlipwayClient;
 import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,6 +1,5 @@
 package io.slipway.installer.patch;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
@@ -9,6 +8,7 @@ import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.RolloutException;
 import io.slipway.installer.steps.Ownership;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

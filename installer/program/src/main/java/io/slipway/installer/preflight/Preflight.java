@@ -1,12 +1,12 @@
 package io.slipway.installer.preflight;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.installer.fleet.Fleet;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.plan.BundledJava;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.slipway.installer.rollout;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
 import io.slipway.client.Node;
 import io.slipway.client.Nodes;
@@ -8,6 +7,7 @@ import io.slipway.installer.credentials.CredentialsException;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.steps.RestoreSteps;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.slipway.installer.rollout;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -19,6 +18,7 @@ import io.slipway.installer.plan.Node;
 import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
 import io.slipway.installer.probe.Probe;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Clock;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.slipway.installer.rollout;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
@@ -11,6 +10,7 @@ import io.slipway.installer.plan.Step;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.steps.HostSteps;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -50,7 +50,7 @@ class ClientFieldsTest {
         Set<String> read = new TreeSet<>();
         for (String name : classes.split(" ")) {
             LOOK_UP.matcher(Files.readString(
-                            Checkout.path("platform/clients/client/src/main/java/io/slipway/client/" + name + ".java")))
+                            Checkout.path("platform/api/client/src/main/java/io/slipway/client/" + name + ".java")))
                     .results()
                     .forEach(found ->
                             read.addAll(List.of(found.group(1).replace("\"", "").split(", "))));

@@ -2,9 +2,9 @@ package io.slipway.cli.alert;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Alerts;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -2,10 +2,10 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Files;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

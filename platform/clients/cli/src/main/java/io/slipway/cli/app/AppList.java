@@ -2,7 +2,6 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
@@ -10,6 +9,7 @@ import io.slipway.client.Overview;
 import io.slipway.client.Pod;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

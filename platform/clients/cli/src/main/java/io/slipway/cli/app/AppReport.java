@@ -1,6 +1,5 @@
 package io.slipway.cli.app;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
 import io.slipway.client.Deployment;
@@ -8,6 +7,7 @@ import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.TaskFailure;
 import io.slipway.runtime.text.EscapedText;
+import io.slipway.runtime.text.Format;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

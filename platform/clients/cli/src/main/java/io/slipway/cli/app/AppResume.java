@@ -1,8 +1,8 @@
 package io.slipway.cli.app;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.Change;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -2,9 +2,9 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

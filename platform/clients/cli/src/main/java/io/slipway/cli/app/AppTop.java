@@ -2,7 +2,6 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
@@ -10,6 +9,7 @@ import io.slipway.client.Node;
 import io.slipway.client.Task;
 import io.slipway.client.TaskUsage;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.slipway.cli.app;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Pod;
@@ -8,6 +7,7 @@ import io.slipway.client.PodInstance;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
+import io.slipway.runtime.text.Format;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

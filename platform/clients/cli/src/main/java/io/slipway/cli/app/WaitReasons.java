@@ -1,7 +1,7 @@
 package io.slipway.cli.app;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.QueueEntry;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.slipway.cli.apply;
 import io.slipway.cli.apply.kinds.Defaults;
 import io.slipway.cli.apply.source.Source;
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.ArrayList;
 import java.util.List;
 

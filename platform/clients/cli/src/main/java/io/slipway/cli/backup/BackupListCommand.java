@@ -2,9 +2,9 @@ package io.slipway.cli.backup;
 
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package io.slipway.cli.bundle;
 
-import io.slipway.cli.terminal.Format;
+import io.slipway.runtime.text.Format;
 
 /** Readable sizes of files. Pure. */
 final class Sizes {

@@ -1,8 +1,8 @@
 package io.slipway.cli.ci;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

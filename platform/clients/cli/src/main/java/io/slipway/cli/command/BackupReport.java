@@ -1,10 +1,10 @@
 package io.slipway.cli.command;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Backups;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.util.List;

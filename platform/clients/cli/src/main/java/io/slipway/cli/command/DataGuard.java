@@ -1,9 +1,9 @@
 package io.slipway.cli.command;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes.Volume;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

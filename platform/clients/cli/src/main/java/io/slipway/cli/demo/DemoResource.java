@@ -1,8 +1,8 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 
 /**

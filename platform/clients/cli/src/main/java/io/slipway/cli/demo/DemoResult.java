@@ -1,9 +1,9 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Retry;
 import java.net.UnknownHostException;
 import java.time.Duration;

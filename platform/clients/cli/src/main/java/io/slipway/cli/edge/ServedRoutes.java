@@ -1,11 +1,11 @@
 package io.slipway.cli.edge;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.runtime.text.EscapedText;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

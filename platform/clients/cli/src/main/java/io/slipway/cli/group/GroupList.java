@@ -2,11 +2,11 @@ package io.slipway.cli.group;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
 import io.slipway.client.Pod;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.math.BigDecimal;
 import java.util.List;
 import picocli.CommandLine.Command;

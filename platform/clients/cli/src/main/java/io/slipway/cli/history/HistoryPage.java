@@ -1,8 +1,8 @@
 package io.slipway.cli.history;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.History;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,6 +1,6 @@
 package io.slipway.cli.job;
 
-import io.slipway.cli.terminal.Format;
+import io.slipway.runtime.text.Format;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

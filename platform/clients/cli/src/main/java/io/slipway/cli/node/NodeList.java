@@ -2,11 +2,11 @@ package io.slipway.cli.node;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.version.Build;
 import java.util.List;
 import java.util.Map;

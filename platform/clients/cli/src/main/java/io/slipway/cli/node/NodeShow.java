@@ -2,11 +2,11 @@ package io.slipway.cli.node;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Capacity;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

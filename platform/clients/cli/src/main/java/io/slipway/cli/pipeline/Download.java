@@ -1,13 +1,13 @@
 package io.slipway.cli.pipeline;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.Query;
+import io.slipway.runtime.text.Format;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

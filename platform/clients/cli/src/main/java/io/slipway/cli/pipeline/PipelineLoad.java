@@ -2,8 +2,8 @@ package io.slipway.cli.pipeline;
 
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

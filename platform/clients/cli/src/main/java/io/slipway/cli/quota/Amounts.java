@@ -1,9 +1,9 @@
 package io.slipway.cli.quota;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.RoleQuota;
+import io.slipway.runtime.text.Format;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

@@ -2,10 +2,10 @@ package io.slipway.cli.release;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.Release;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
+import io.slipway.runtime.text.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,10 +1,10 @@
 package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;

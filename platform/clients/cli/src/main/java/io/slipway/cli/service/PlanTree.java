@@ -1,7 +1,7 @@
 package io.slipway.cli.service;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;

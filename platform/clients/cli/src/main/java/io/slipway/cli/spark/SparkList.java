@@ -1,11 +1,11 @@
 package io.slipway.cli.spark;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Spark;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

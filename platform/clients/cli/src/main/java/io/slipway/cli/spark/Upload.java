@@ -1,12 +1,12 @@
 package io.slipway.cli.spark;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Spark;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.Sha256;
+import io.slipway.runtime.text.Format;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;

@@ -1,8 +1,8 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Capacity;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.ClientException;
 import io.slipway.client.ProblemReport;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

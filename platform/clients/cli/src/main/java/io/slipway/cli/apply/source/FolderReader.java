@@ -1,7 +1,7 @@
 package io.slipway.cli.apply.source;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.terminal.Format;
+import io.slipway.runtime.text.Format;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

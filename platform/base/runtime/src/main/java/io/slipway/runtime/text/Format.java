@@ -1,4 +1,4 @@
-package io.slipway.cli.terminal;
+package io.slipway.runtime.text;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
