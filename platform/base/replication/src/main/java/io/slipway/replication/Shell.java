@@ -11,6 +11,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a {@link Core} on an event loop and a log.
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param <E> its effects
  */
 public final class Shell<S extends Core<R>, R, E> implements LogListener {
+    private static final Logger LOG = LoggerFactory.getLogger(Shell.class);
+
     /** The maximum number of decisions that wait for the log; {@link #submit} refuses more. */
     static final int PENDING_MAX = 50_000;
 
@@ -54,16 +58,18 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
     /** Reacts to changes of leadership. Called on the loop. */
     public interface LeadershipListener<S> {
         /** This process leads: the core is complete and can decide. */
-        void leading(S core);
+        default void leading(S core) {}
 
         /** This process has lost leadership; state that only a leader needs must be dropped. */
-        void following();
+        default void following() {}
 
         /** See {@link LogListener#caughtUp}. Readers on other threads must see the state from now on. */
         default void caughtUp() {}
 
-        /** The log has failed; the process should exit. */
-        void failed(LogException cause);
+        /** The log has failed for good, which the shell has logged. A leader has lost its leadership. */
+        default void failed(LogException cause) {
+            following();
+        }
     }
 
     /** Makes a decision. Called on the loop. */
@@ -282,6 +288,7 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
 
     @Override
     public void failed(LogException cause) {
+        LOG.error("{}: the log failed, no change is possible any more: {}", name, cause.getMessage());
         broken = true;
         stop();
         listener.failed(cause);

@@ -2,7 +2,6 @@ package io.slipway.admission;
 
 import io.slipway.http.BearerToken;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -302,10 +301,6 @@ public final class Admission {
             leaderships.incrementAndGet();
         }
 
-        @Override
-        public void following() {}
 
-        @Override
-        public void failed(LogException cause) {}
     }
 }

@@ -8,7 +8,6 @@ import io.slipway.backups.store.StoredEpochs;
 import io.slipway.http.paths.Started;
 import io.slipway.membership.epoch.Epochs;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -350,9 +349,5 @@ public final class ScheduledBackups {
             running = false;
         }
 
-        @Override
-        public void failed(LogException cause) {
-            following();
-        }
     }
 }

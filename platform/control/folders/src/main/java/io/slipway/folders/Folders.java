@@ -6,7 +6,6 @@ import io.slipway.folders.ledger.FolderRecord;
 import io.slipway.folders.ledger.Ledger;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -20,12 +19,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the {@link Ledger} in the log, and removes the previews that have ended. Thread-safe. */
 public final class Folders {
-    private static final Logger LOG = LoggerFactory.getLogger(Folders.class);
     private static final Duration TICK = Duration.ofSeconds(1);
 
     private final FoldersCore core = new FoldersCore();
@@ -145,9 +141,5 @@ public final class Folders {
             left.clear();
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("folders: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.slipway.problems;
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.http.paths.Started;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -143,9 +142,5 @@ public final class ClusterProblems {
             stop();
         }
 
-        @Override
-        public void failed(LogException cause) {
-            stop();
-        }
     }
 }

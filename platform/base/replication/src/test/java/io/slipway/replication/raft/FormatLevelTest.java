@@ -104,8 +104,6 @@ class FormatLevelTest {
             leads.complete(core);
         }
 
-        @Override
-        public void following() {}
 
         @Override
         public void failed(LogException cause) {

@@ -8,7 +8,6 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.JsonCodec;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -72,14 +71,14 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
         this.known = open(context, folder.resolve("audit.log"), FILE_BYTES, BATCH_LINES);
         this.anonymous =
                 open(context, folder.resolve("failed-logins.log"), ANONYMOUS_FILE_BYTES, ANONYMOUS_BATCH_LINES);
-        this.shell = new Shell<>(context.loop(), log, LOG_NAME, core, effect -> {}, new Role());
+        this.shell = new Shell<>(context.loop(), log, LOG_NAME, core, effect -> {}, new Shell.LeadershipListener<>() {});
         this.timer = context.loop().every(COPY_PERIOD, this::tick);
     }
 
     /** For a master without logins: keeps the lines of a time when there were some. */
     public static void keepOnly(EventLoop loop, ReplicatedLog log) {
         var unused =
-                new Shell<AuditCore, AuditRecord, Void>(loop, log, LOG_NAME, new AuditCore(), effect -> {}, new Role());
+                new Shell<AuditCore, AuditRecord, Void>(loop, log, LOG_NAME, new AuditCore(), effect -> {}, new Shell.LeadershipListener<>() {});
     }
 
     private static AuditFile open(ComponentContext context, Path file, long bytes, int batchLines) {
@@ -180,20 +179,4 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
         anonymous.file().close();
     }
 
-    private static final class Role implements Shell.LeadershipListener<AuditCore> {
-        @Override
-        public void leading(AuditCore state) {
-            LOG.debug("the audit log is collected here");
-        }
-
-        @Override
-        public void following() {
-            LOG.debug("the audit log is collected by the leader");
-        }
-
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("audit: the log failed, new lines stay in this master's files: {}", cause.getMessage());
-        }
-    }
 }

@@ -1,7 +1,6 @@
 package io.slipway.access.policy;
 
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -79,9 +78,5 @@ public final class Policies {
             leads = false;
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("policies: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }

@@ -4,7 +4,6 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.Component;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -16,8 +15,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The secret store: the shell of {@link SecretsCore}, in the log under the name {@code secrets}. Thread-safe. */
 public final class Secrets {
@@ -31,7 +28,6 @@ public final class Secrets {
 
     private static final UnitHealth.Unit UNIT = new UnitHealth.Unit(
             "slipway-secrets", "Secret Store", "Keeps secrets, and watches the certificates among them");
-    private static final Logger LOG = LoggerFactory.getLogger(Secrets.class);
 
     private final SecretsCore core = new SecretsCore();
     private final Shell<SecretsCore, SecretRecord, Void> shell;
@@ -160,18 +156,12 @@ public final class Secrets {
         @Override
         public void leading(SecretsCore state) {
             leads = true;
-            LOG.debug("secrets can be changed here");
         }
 
         @Override
         public void following() {
             leads = false;
-            LOG.debug("secrets are changed by the leader");
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("secrets: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }

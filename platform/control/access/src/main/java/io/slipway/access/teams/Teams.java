@@ -4,22 +4,18 @@ import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.FormatLevelException;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The shell of {@link TeamsCore}, in the log under the name {@code teams}. Thread-safe. */
 public final class Teams {
     /** Reads and writes the types of this package. */
     public static final JsonCodec JSON = TeamsCore.JSON;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Teams.class);
     private static final int LEVEL = 3;
 
     private final TeamsCore core = new TeamsCore();
@@ -89,18 +85,12 @@ public final class Teams {
         @Override
         public void leading(TeamsCore state) {
             leads = true;
-            LOG.debug("teams can be changed here");
         }
 
         @Override
         public void following() {
             leads = false;
-            LOG.debug("teams are changed by the leader");
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("teams: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }

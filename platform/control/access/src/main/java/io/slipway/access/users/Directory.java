@@ -3,7 +3,6 @@ package io.slipway.access.users;
 import io.slipway.access.permissions.Grant;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.id.Ids;
@@ -284,9 +283,5 @@ public final class Directory {
             creatingKey = false;
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("auth: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }

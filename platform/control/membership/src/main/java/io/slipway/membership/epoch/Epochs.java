@@ -5,7 +5,6 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -265,9 +264,5 @@ public final class Epochs {
             leading = false;
         }
 
-        @Override
-        public void failed(LogException cause) {
-            following();
-        }
     }
 }

@@ -7,7 +7,6 @@ import io.slipway.cosmosapi.RepositoryAddRequest;
 import io.slipway.cosmosapi.RepositoryDeleteRequest;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.loop.EventLoop;
@@ -151,9 +150,5 @@ public final class Repositories {
             onLeadership.accept(false);
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("packages: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }

@@ -4,7 +4,6 @@ import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
 import io.slipway.http.VersionedFeed;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -21,12 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the state of the network in the log, and publishes the plan while this master leads. Thread-safe. */
 public final class ClusterNetwork {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterNetwork.class);
     private static final Duration WAIT = Duration.ofSeconds(5);
     private static final int PATIENT_TICKS = 10;
 
@@ -177,9 +173,5 @@ public final class ClusterNetwork {
             withdraw();
         }
 
-        @Override
-        public void failed(LogException cause) {
-            LOG.error("network: the log failed, no change is possible any more: {}", cause.getMessage());
-        }
     }
 }
