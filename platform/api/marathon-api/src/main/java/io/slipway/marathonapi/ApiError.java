@@ -2,14 +2,19 @@ package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.JsonCodec;
+import io.slipway.runtime.codes.CodedFailure;
+import io.slipway.runtime.codes.ErrorCode;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A request that is refused: nothing was changed, and the response has this status and body. Thrown while a request is
  * read or decided; the API converts it to a response.
  */
-public class ApiError extends RuntimeException {
+public class ApiError extends RuntimeException implements CodedFailure {
     private static final long serialVersionUID = 1;
 
     private final int status;
@@ -26,12 +31,22 @@ public class ApiError extends RuntimeException {
         this.body = body;
     }
 
-    /** The HTTP status. */
+    @Override
     public int status() {
         return status;
     }
 
-    /** The JSON body. */
+    @Override
+    public ErrorCode code() {
+        return ErrorCode.of(status, body::has);
+    }
+
+    @Override
+    public Optional<String> json() {
+        return Optional.of(body().put("code", code().text()).toString());
+    }
+
+    /** The JSON body as Marathon has it, without the code. */
     public ObjectNode body() {
         return body.deepCopy();
     }
@@ -104,6 +119,27 @@ public class ApiError extends RuntimeException {
         deployments.forEach(id -> list.addObject().put("id", id));
         return new ApiError(409, message, body);
     }
+
+    /**
+     * 403: a policy refuses something. Marathon has no such error, so its body always has the code.
+     *
+     * @param refused may be empty, if no single field is the cause
+     */
+    public static ApiError refusedByPolicy(String message, List<RefusedField> refused) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("message", message);
+        var list = body.put("code", ErrorCode.POLICY_REFUSED.text()).putArray("refused");
+        refused.forEach(one -> list.add(JsonCodec.PLAIN.tree(one)));
+        return new ApiError(403, message, body);
+    }
+
+    /**
+     * A field that asks for a power that the policy refuses.
+     *
+     * @param id of the app, pod or job
+     * @param field such as {@code container.volumes[0].hostPath}
+     * @param wish the power, in words
+     */
+    public record RefusedField(String id, String field, String wish) {}
 
     /** 403: the maximum number of deployments is running. */
     public static ApiError tooManyDeployments(int limit) {

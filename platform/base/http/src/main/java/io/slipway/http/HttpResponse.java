@@ -1,5 +1,6 @@
 package io.slipway.http;
 
+import io.slipway.runtime.codes.ErrorCode;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -166,9 +167,16 @@ public sealed interface HttpResponse {
         return json(status, json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The JSON response {@code {"message":"..."}}, which this module uses for all errors. */
+    /** The JSON response {@code {"message":"..."}}; an error also has the general {@code code} of its status. */
     static Full message(int status, String message) {
-        return json(status, "{\"message\":" + JsonText.quote(message) + "}");
+        return status < 400
+                ? json(status, "{\"message\":" + JsonText.quote(message) + "}")
+                : error(status, ErrorCode.of(status), message);
+    }
+
+    /** The JSON response {@code {"message":"...","code":"..."}}. */
+    static Full error(int status, ErrorCode code, String message) {
+        return json(status, "{\"message\":" + JsonText.quote(message) + ",\"code\":\"" + code.text() + "\"}");
     }
 
     /** A plain-text response in UTF-8. */

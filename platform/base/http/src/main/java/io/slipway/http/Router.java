@@ -2,9 +2,13 @@ package io.slipway.http;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Paths below a mounted prefix go to its handler if no route matches; the longest prefix is used.
  *
- * <p>Without a route: 404. With a route, but for other methods: 405 with {@code Allow}. Both have the body {@code
- * {"message":"..."}}.
+ * <p>Without a route: 404. With a route, but for other methods: 405 with {@code Allow}. Both have a message and a code.
  *
  * <p>Thread-safe once all routes are registered, but not during registration.
  */
 public final class Router implements HttpHandler {
     private final PathIndex<RoutedHandler> routes = new PathIndex<>();
     private final List<Mount> mounts = new ArrayList<>();
+    private final Map<Class<?>, Function<Throwable, HttpResponse>> failures = new LinkedHashMap<>();
 
     /**
      * Adds a route.
@@ -30,6 +34,22 @@ public final class Router implements HttpHandler {
     public Router on(String method, String template, RoutedHandler handler) {
         routes.add(method, PathTemplate.parse(template), true, handler);
         return this;
+    }
+
+    /**
+     * Answers exceptions of this type from its {@code Routes} in another way than those do. The first match counts.
+     */
+    public <E extends RuntimeException> Router onFailure(Class<E> type, Function<? super E, HttpResponse> answer) {
+        failures.put(type, cause -> answer.apply(type.cast(cause)));
+        return this;
+    }
+
+    /** What {@link #onFailure} says about an exception. */
+    public Optional<HttpResponse> answerTo(Throwable cause) {
+        return failures.entrySet().stream()
+                .filter(one -> one.getKey().isInstance(cause))
+                .findFirst()
+                .map(one -> one.getValue().apply(cause));
     }
 
     /**

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A handler that never fails. If the wrapped one throws or fails, the error is logged and the client gets 500; for a
- * {@link RejectedExecutionException}, which means that an event loop is overloaded, 429. Both have the body {@code
- * {"message":"..."}} with the class of the error only, because its text may contain data of others.
+ * {@link RejectedExecutionException}, which means that an event loop is overloaded, 429. Both have a
+ * message with the class of the error only, because its text may contain data of others.
  */
 public final class SafeHandler implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(SafeHandler.class);

@@ -3,6 +3,8 @@ package io.slipway.http;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Shows temporary errors to browsers as a page that reloads itself; other clients get the original response. Temporary
@@ -11,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 public final class TemporaryErrorPages implements HttpHandler {
     private static final Set<Integer> PASSING = Set.of(429, 502, 503, 504);
     private static final String BEGIN = "{\"message\":\"";
-    private static final String END = "\"}";
+    private static final Pattern END = Pattern.compile("\"(,\"code\":\"[a-z-]+\")?}$");
 
     private static final HtmlPage PAGE = HtmlPage.load(TemporaryErrorPages.class, "temporary-error.html");
 
@@ -40,10 +42,11 @@ public final class TemporaryErrorPages implements HttpHandler {
     /** Converts the response to a page if it is a temporary error. */
     public static HttpResponse.Full shown(HttpResponse.Full answer) {
         String text = PASSING.contains(answer.status()) ? answer.text() : "";
-        if (!text.startsWith(BEGIN) || !text.endsWith(END)) {
+        Matcher end = END.matcher(text);
+        if (!text.startsWith(BEGIN) || !end.find(BEGIN.length())) {
             return answer;
         }
-        String message = JsonText.unescaped(text.substring(BEGIN.length(), text.length() - END.length()));
+        String message = JsonText.unescaped(text.substring(BEGIN.length(), end.start()));
         HttpResponse.Full page = PAGE.response(answer.status(), Map.of("message", message));
         return new HttpResponse.Full(answer.status(), headers(answer.headers(), page.headers()), page.body());
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.certificates.AgentsCa;
 import io.slipway.certificates.CertificateException;
 import io.slipway.certificates.CertificateRequest;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -20,10 +21,7 @@ import io.slipway.http.paths.Routes;
 import io.slipway.http.tls.NodeTls;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
-import io.slipway.membership.RetryResponses;
-import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Setting;
-import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.pem.Pem;
 import io.slipway.runtime.time.Clock;
 import java.io.UncheckedIOException;
@@ -34,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
@@ -149,7 +146,12 @@ public final class JoinApi implements HttpHandler {
 
     private record RevokedList(List<RevokedRow> agents) {}
 
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(RejectedExecutionException.class, HttpError.as(429))
+            .onFailure(IllegalStateException.class, HttpError.as(429))
+            .onFailure(CertificateException.class, HttpError.as(400))
+            .onFailure(IllegalArgumentException.class, HttpError.as(400))
+            .onFailure(UncheckedIOException.class, JoinApi::cannotSign);
     private final Admission admission;
     private final Census.Source cluster;
     private final NodeTls tls;
@@ -173,17 +175,8 @@ public final class JoinApi implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        try {
-            return router.handle(request)
-                    .<HttpResponse>thenApply(response -> response)
-                    .exceptionally(JoinApi::failed);
-        } catch (CertificateException | IllegalArgumentException e) {
-            return answer(HttpResponse.message(400, String.valueOf(e.getMessage())));
-        } catch (UncheckedIOException e) {
-            LOG.error("the key of the agents' authority cannot be read", e);
-            return answer(HttpResponse.message(500, "this master cannot sign certificates; see its log"));
-        }
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     private static <T> T body(HttpRequest request, Class<T> type) {
@@ -324,19 +317,9 @@ public final class JoinApi implements HttpHandler {
         return HttpResponse.json(status, JsonCodec.PLAIN.bytes(body));
     }
 
-    private static HttpResponse failed(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        String why = String.valueOf(cause.getMessage());
-        if (cause instanceof NotLeadingException) {
-            return RetryResponses.notLeading(why);
-        }
-        if (cause instanceof RejectedExecutionException || cause instanceof IllegalStateException) {
-            return HttpResponse.message(429, why);
-        }
-        if (cause instanceof CertificateException || cause instanceof IllegalArgumentException) {
-            return HttpResponse.message(400, why);
-        }
-        throw new CompletionException(cause);
+    private static HttpResponse cannotSign(UncheckedIOException cause) {
+        LOG.error("the key of the agents' authority cannot be read", cause);
+        return HttpResponse.message(500, "this master cannot sign certificates; see its log");
     }
 
     private static CompletionStage<HttpResponse> answer(HttpResponse response) {

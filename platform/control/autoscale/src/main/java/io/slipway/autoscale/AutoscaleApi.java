@@ -17,7 +17,7 @@ import io.slipway.http.paths.Tree;
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.AutoscaleJson;
 import io.slipway.marathonapi.Timestamps;
-import io.slipway.membership.RetryResponses;
+import io.slipway.http.RetryResponses;
 import io.slipway.replication.NotLeadingException;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -18,13 +19,9 @@ import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.membership.RetryResponses;
-import io.slipway.replication.NotLeadingException;
-import io.slipway.runtime.loop.Failures;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /** The API of scheduled backups, on the leader; {@code docs/cluster/backups.md} lists its routes. Thread-safe. */
@@ -66,7 +63,10 @@ public final class BackupsApi implements HttpHandler {
     private static final int BODY_BYTES_MAX = 2 << 20;
 
     private final ScheduledBackups backups;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(JsonException.class, HttpError::invalidBody)
+            .onFailure(BackupException.class, HttpError.as(422))
+            .onFailure(IllegalArgumentException.class, HttpError.as(422));
 
     private record Requested(long run) {}
 
@@ -77,10 +77,8 @@ public final class BackupsApi implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedFuture(request)
-                .<HttpResponse>thenCompose(it -> router.handle(it).thenApply(response -> response))
-                .exceptionally(BackupsApi::refusal);
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     private CompletableFuture<HttpResponse> status() {
@@ -113,18 +111,4 @@ public final class BackupsApi implements HttpHandler {
         return HttpResponse.json(status, JsonCodec.PLAIN.tree(body).toString());
     }
 
-    private static HttpResponse refusal(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof NotLeadingException) {
-            return RetryResponses.notLeading(message);
-        }
-        if (cause instanceof JsonException) {
-            return HttpResponse.message(400, "the body cannot be read: " + message);
-        }
-        if (cause instanceof BackupException || cause instanceof IllegalArgumentException) {
-            return HttpResponse.message(422, message);
-        }
-        throw new CompletionException(cause);
-    }
 }

@@ -12,6 +12,7 @@ import io.slipway.folders.ledger.ObjectKey;
 import io.slipway.folders.ledger.Preview;
 import io.slipway.folders.ledger.Recording;
 import io.slipway.folders.ledger.Stamp;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -29,18 +30,13 @@ import io.slipway.http.paths.Target;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
-import io.slipway.membership.RetryResponses;
-import io.slipway.replication.NotLeadingException;
-import io.slipway.runtime.loop.Failures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -81,7 +77,8 @@ public final class FoldersApi implements HttpHandler {
 
     private final Folders folders;
     private final Function<HttpRequest, String> users;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(JsonException.class, HttpError::invalidBody);
 
     private record Listing(List<FolderRow> folders) {}
 
@@ -113,10 +110,8 @@ public final class FoldersApi implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedFuture(request)
-                .<HttpResponse>thenCompose(same -> router.handle(same).thenApply(response -> response))
-                .exceptionally(FoldersApi::refusal);
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     private static String group(HttpRequest request) {
@@ -215,16 +210,4 @@ public final class FoldersApi implements HttpHandler {
                 state);
     }
 
-    private static HttpResponse refusal(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof ApiError refused) {
-            return HttpResponse.message(refused.status(), message);
-        } else if (cause instanceof JsonException) {
-            return HttpResponse.message(400, "the body is not valid: " + message);
-        } else if (cause instanceof NotLeadingException) {
-            return RetryResponses.notLeading(message);
-        }
-        throw new CompletionException(cause);
-    }
 }

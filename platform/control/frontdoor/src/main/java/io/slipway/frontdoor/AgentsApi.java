@@ -3,13 +3,14 @@ package io.slipway.frontdoor;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
-import io.slipway.membership.RetryResponses;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CallerRights;
 import io.slipway.mesosapi.TaskId;
@@ -17,6 +18,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.Unauthorized;
 import io.slipway.output.NestedContainers;
+import io.slipway.runtime.codes.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +85,8 @@ public record AgentsApi(
     private static final String PREFIX = "/agent/";
 
     private static final HttpHandler NO_AGENT = request -> CompletableFuture.completedFuture(
-            HttpResponse.message(404, "there is no agent with this id; /mesos/slaves lists all agents"));
+            HttpResponse.error(
+                    404, ErrorCode.AGENT_UNKNOWN, "there is no agent with this id; /mesos/slaves lists all agents"));
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
@@ -124,10 +127,10 @@ public record AgentsApi(
                             request.attached(CallerRights.class).ifPresent(rights -> rights.checkExec(used.get()));
                         } catch (Unauthorized refused) {
                             return CompletableFuture.completedStage(
-                                    HttpResponse.message(403, String.valueOf(refused.getMessage())));
+                                    HttpResponse.error(
+                                    403, ErrorCode.POLICY_REFUSED, String.valueOf(refused.getMessage())));
                         } catch (ApiError refused) {
-                            return CompletableFuture.completedStage(
-                                    HttpResponse.message(refused.status(), String.valueOf(refused.getMessage())));
+                            return CompletableFuture.completedStage(Routes.answerTo(refused));
                         }
                         return inside.handle(request).thenApply(response -> response);
                     });

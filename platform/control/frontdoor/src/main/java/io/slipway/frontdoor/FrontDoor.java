@@ -8,7 +8,7 @@ import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.http.tls.Revocation;
 import io.slipway.http.tls.ServerTls;
 import io.slipway.membership.MesosPaths;
-import io.slipway.membership.RetryResponses;
+import io.slipway.http.RetryResponses;
 import io.slipway.routing.ServiceProxy;
 import java.security.cert.X509Certificate;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Peer;
-import io.slipway.membership.RetryResponses;
+import io.slipway.http.RetryResponses;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.NotLeadingException;
 import java.util.Optional;

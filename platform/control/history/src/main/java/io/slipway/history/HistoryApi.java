@@ -22,7 +22,6 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -145,7 +144,7 @@ public final class HistoryApi implements HttpHandler {
         try {
             return action.run();
         } catch (ApiError e) {
-            return HttpResponse.json(e.status(), Json.bytes(e.body()));
+            return Routes.answerTo(e);
         } catch (IOException e) {
             return HttpResponse.message(
                     e instanceof DamagedSegment ? 400 : 503, "The history cannot answer: " + e.getMessage());

@@ -1,6 +1,7 @@
 package io.slipway.membership;
 
 import io.slipway.http.HttpHandler;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.HttpRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -12,12 +12,11 @@ import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.JsonCodec;
 import io.slipway.replication.FormatLevel;
-import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.loop.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -76,7 +75,7 @@ public final class FormatApi implements HttpHandler {
                 .get()
                 .thenCompose(
                         problems -> problems.isEmpty() ? raise() : CompletableFuture.completedFuture(refusal(problems)))
-                .exceptionally(failure -> MastersApi.unwrapped(failure) instanceof ConfigException masters
+                .exceptionally(failure -> Failures.cause(failure) instanceof ConfigException masters
                         ? refusal(masters.problems())
                         : MastersApi.failed(failure));
     }
@@ -97,12 +96,4 @@ public final class FormatApi implements HttpHandler {
                         + ". Nothing was changed.");
     }
 
-    /** Answers a request of any API that failed because it needs a higher level; other failures are passed on. */
-    static HttpResponse explain(Throwable failure) {
-        Throwable cause = MastersApi.unwrapped(failure);
-        if (cause instanceof FormatLevelException) {
-            return HttpResponse.message(422, String.valueOf(cause.getMessage()));
-        }
-        throw new CompletionException(cause);
-    }
 }

@@ -6,8 +6,10 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.Peer;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Routes;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.loop.Failures;
@@ -187,7 +189,7 @@ public final class LeaderForwarder implements HttpHandler {
             return local.handle(pending.request())
                     .thenApply(response ->
                             pending.rule() == Follower.REDIRECT ? with(response, LEADER, ownUrl()) : response)
-                    .exceptionally(FormatApi::explain)
+                    .exceptionally(Routes::answerTo)
                     .thenCompose(response -> finish(pending, response, "this master"));
         }
         if (leader instanceof LeaderLocation.Remote remote) {

@@ -3,10 +3,12 @@ package io.slipway.membership;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
@@ -25,6 +27,7 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.RaftLogConfig.Member;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +37,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -108,7 +110,9 @@ public final class MastersApi implements HttpHandler {
             Optional<String> commit,
             Optional<String> url) {}
 
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(JsonException.class, HttpError::invalidBody)
+            .onFailure(LogException.class, HttpError.as(503));
     private final LogMembership log;
     private final Leadership leadership;
 
@@ -119,14 +123,8 @@ public final class MastersApi implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        try {
-            return router.handle(request).thenApply(response -> response);
-        } catch (JsonException e) {
-            return refuse(400, "the body cannot be read: " + e.getMessage());
-        } catch (LogException e) {
-            return refuse(503, String.valueOf(e.getMessage()));
-        }
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     /** The scheduler's API, except for {@code DELETE /v2/leader}: the log elects the leader, not the scheduler. */
@@ -260,7 +258,7 @@ public final class MastersApi implements HttpHandler {
     private CompletionStage<HttpResponse> withinLimit(CompletableFuture<Void> change, String what) {
         CompletableFuture<HttpResponse> answer = change.handle((done, failure) -> {
             if (failure != null) {
-                LOG.warn("could not {}: {}", what, unwrapped(failure).getMessage());
+                LOG.warn("could not {}: {}", what, Failures.cause(failure).getMessage());
                 return failed(failure);
             }
             return changed();
@@ -306,7 +304,7 @@ public final class MastersApi implements HttpHandler {
     }
 
     static HttpResponse failed(Throwable failure) {
-        Throwable cause = unwrapped(failure);
+        Throwable cause = Failures.cause(failure);
         String why = String.valueOf(cause.getMessage());
         if (cause instanceof NotLeadingException) {
             return RetryResponses.notLeading(why);
@@ -314,9 +312,6 @@ public final class MastersApi implements HttpHandler {
         return HttpResponse.message(cause instanceof ConfigException ? 409 : 503, why);
     }
 
-    static Throwable unwrapped(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
 
     private static CompletionStage<HttpResponse> refuse(int status, String why) {
         return CompletableFuture.completedFuture(HttpResponse.message(status, why));

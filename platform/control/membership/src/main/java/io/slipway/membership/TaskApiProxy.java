@@ -3,6 +3,7 @@ package io.slipway.membership;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.PathTable;

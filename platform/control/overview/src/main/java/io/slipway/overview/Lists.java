@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.events.EventsApi;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
@@ -124,17 +125,18 @@ final class Lists {
     private final Sources sources;
 
     /** Another API has refused the request; its response is passed on. */
-    static final class Refused extends RuntimeException {
+    static final class Refused extends HttpError {
         private static final long serialVersionUID = 1;
 
         private final transient HttpResponse response;
 
         Refused(HttpResponse response) {
-            super(null, null, false, false);
+            super(response.status(), "another API has refused the request");
             this.response = response;
         }
 
-        HttpResponse response() {
+        @Override
+        public HttpResponse answer() {
             return response;
         }
     }

@@ -6,6 +6,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
@@ -36,7 +37,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +103,9 @@ public final class OverviewApi implements HttpHandler {
 
     private final Lists lists;
     private final Sources sources;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(NotLeadingException.class, RetryResponses::unavailable)
+            .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
     private final ChangeLog log;
     private final ChangeStream stream;
 
@@ -125,27 +127,14 @@ public final class OverviewApi implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedStage(request)
-                .thenCompose(router::handle)
-                .<HttpResponse>thenApply(response -> response)
-                .exceptionally(OverviewApi::failed);
+        return router.handle(request);
     }
 
-    /** The response to a refusal, or to a master that cannot answer. Other failures are thrown again. */
+    /** The response to a master that is overloaded or stops. Other failures are thrown again. */
     public static HttpResponse failed(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        if (cause instanceof ApiError error) {
-            return HttpResponse.json(error.status(), Json.bytes(error.body()));
-        }
-        if (cause instanceof Lists.Refused refused) {
-            return refused.response();
-        }
-        if (cause instanceof NotLeadingException || cause instanceof RejectedExecutionException) {
-            HttpResponse.Full later =
-                    HttpResponse.message(503, "This master cannot answer now: " + cause.getMessage() + ". Try again.");
-            return later.withHeaders(later.headers().with("Retry-After", "1"));
-        }
-        throw new CompletionException(cause);
+        return Failures.cause(failure) instanceof RejectedExecutionException busy
+                ? RetryResponses.unavailable(busy)
+                : Routes.answerTo(failure);
     }
 
     /** The services are read while the master takes its snapshot. */

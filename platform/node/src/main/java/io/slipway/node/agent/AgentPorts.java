@@ -23,7 +23,7 @@ import io.slipway.http.tls.ServerTls;
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.http.tls.TlsFolder;
 import io.slipway.membership.KnownCluster;
-import io.slipway.membership.RetryResponses;
+import io.slipway.http.RetryResponses;
 import io.slipway.membership.TaskApiProxy;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.node.process.NodeException;

@@ -5,7 +5,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.master.view.MasterView;
 import io.slipway.membership.ClusterIdentity;
 import io.slipway.membership.LeaderLocation;
-import io.slipway.membership.RetryResponses;
+import io.slipway.http.RetryResponses;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.overview.volumes.VolumeRecovery;
 import io.slipway.runtime.files.WholeFile;

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterAudit implements EventLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAudit.class);
+    private static final Shell.LeadershipListener<AuditCore> PASSIVE = new Shell.LeadershipListener<>() {};
     private static final String LOG_NAME = "audit";
     private static final Duration COPY_PERIOD = Duration.ofMillis(200);
     private static final long FILE_BYTES = 10 << 20;
@@ -71,14 +72,14 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
         this.known = open(context, folder.resolve("audit.log"), FILE_BYTES, BATCH_LINES);
         this.anonymous =
                 open(context, folder.resolve("failed-logins.log"), ANONYMOUS_FILE_BYTES, ANONYMOUS_BATCH_LINES);
-        this.shell = new Shell<>(context.loop(), log, LOG_NAME, core, effect -> {}, new Shell.LeadershipListener<>() {});
+        this.shell = new Shell<>(context.loop(), log, LOG_NAME, core, effect -> {}, PASSIVE);
         this.timer = context.loop().every(COPY_PERIOD, this::tick);
     }
 
     /** For a master without logins: keeps the lines of a time when there were some. */
     public static void keepOnly(EventLoop loop, ReplicatedLog log) {
         var unused =
-                new Shell<AuditCore, AuditRecord, Void>(loop, log, LOG_NAME, new AuditCore(), effect -> {}, new Shell.LeadershipListener<>() {});
+                new Shell<AuditCore, AuditRecord, Void>(loop, log, LOG_NAME, new AuditCore(), effect -> {}, PASSIVE);
     }
 
     private static AuditFile open(ComponentContext context, Path file, long bytes, int batchLines) {

@@ -13,6 +13,7 @@ import io.slipway.access.teams.UnixUser;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Routes;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
@@ -107,7 +108,7 @@ public final class Enforcement {
                             ? CompletableFuture.completedFuture(response)
                             : prepare(requester.identity(), review.unprepared())
                                     .thenCompose(done -> reviewed(inside, request, review(request, requester)))
-                                    .exceptionally(PolicyApi::failure));
+                                    .exceptionally(Routes::answerTo));
         };
     }
 

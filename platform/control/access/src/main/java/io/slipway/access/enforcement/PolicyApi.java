@@ -9,10 +9,13 @@ import io.slipway.access.policy.PolicyState;
 import io.slipway.access.policy.Rule;
 import io.slipway.access.teams.UnixUser;
 import io.slipway.access.users.AuthError;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.RetryResponses;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
@@ -28,13 +31,10 @@ import io.slipway.json.RecordFields;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.NotLeadingException;
-import io.slipway.runtime.loop.Failures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** {@code /system/v1/policies}: shows and changes policies. Thread-safe. */
 public final class PolicyApi {
@@ -45,20 +45,20 @@ public final class PolicyApi {
                     .shows(Shows.OWN)
                     .returns(200, All.class)
                     .by((api, request, path) ->
-                            answer(() -> CompletableFuture.completedFuture(all(api.judge(), request)))),
+                            answer(CompletableFuture.completedFuture(all(api.judge(), request)))),
             Route.of("getEffectivePolicy", "GET", PREFIX + "/effective", Need.VIEW, "Returns what applies to a path.")
                     .shows(Shows.OWN)
                     .query(Parameter.text("path", "A group, app or pod."))
                     .returns(200, Effective.class)
                     .by((api, request, path) ->
-                            answer(() -> CompletableFuture.completedFuture(effective(api.judge(), request)))),
+                            answer(CompletableFuture.completedFuture(effective(api.judge(), request)))),
             Route.of("getPolicyReport", "GET", PREFIX + "/report", Need.OPERATE, "Lists what breaks its policy.")
                     .returns(200, Report.class)
-                    .by((api, request, path) -> answer(api::report)),
+                    .by((api, request, path) -> answer(api.report())),
             Route.of("changePolicies", "POST", PREFIX, Need.ADMINISTER, "Changes or enforces policies.")
                     .reads(PolicyChange.class)
                     .returns(200, Report.class)
-                    .by((api, request, path) -> answer(() -> api.change(who(request), change(request)))));
+                    .by((api, request, path) -> answer(api.change(who(request), change(request)))));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("policies", PREFIX).serves(ROUTES);
@@ -90,7 +90,7 @@ public final class PolicyApi {
                     "this cluster has no logins, so it has no policies;"
                             + " start it with 'slipway up --auth', or set auth = true"));
         }
-        return ROUTES.router(enforcement);
+        return withFailures(ROUTES.router(enforcement));
     }
 
     private static Identity who(HttpRequest request) {
@@ -139,27 +139,14 @@ public final class PolicyApi {
         return JSON.read(body, PolicyChange.class);
     }
 
-    private static <T> CompletionStage<HttpResponse> answer(Supplier<CompletableFuture<T>> work) {
-        return CompletableFuture.completedFuture(work)
-                .thenCompose(Supplier::get)
-                .<HttpResponse>thenApply(value -> HttpResponse.json(200, JSON.bytes(value)))
-                .exceptionally(PolicyApi::failure);
+    private static CompletionStage<HttpResponse> answer(CompletableFuture<?> work) {
+        return work.thenApply(value -> HttpResponse.json(200, JSON.bytes(value)));
     }
 
-    /** The answer to a change that was refused or interrupted; other failures are thrown again. */
-    public static HttpResponse failure(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        if (cause instanceof ApiError error) {
-            return HttpResponse.message(error.status(), String.valueOf(error.getMessage()));
-        } else if (cause instanceof AuthError error) {
-            return HttpResponse.message(error.status(), String.valueOf(error.getMessage()));
-        } else if (cause instanceof JsonException) {
-            return HttpResponse.message(400, "the body is not valid: " + cause.getMessage());
-        } else if (cause instanceof NotLeadingException) {
-            HttpResponse.Full busy =
-                    HttpResponse.message(503, "no master leads now: " + cause.getMessage() + ". Try again.");
-            return busy.withHeaders(busy.headers().with("Retry-After", "1"));
-        }
-        throw new CompletionException(cause);
+    /** Lets the routes of policies and teams answer in one way, whichever component has refused a change. */
+    public static Router withFailures(Router router) {
+        return router.onFailure(JsonException.class, HttpError::invalidBody)
+                .onFailure(AuthError.class, e -> HttpResponse.message(e.status(), String.valueOf(e.getMessage())))
+                .onFailure(NotLeadingException.class, RetryResponses::unavailable);
     }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -160,7 +161,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
                 }
             });
         }
-        refuse(judge, started, why -> new ApiError(403, why));
+        refuse(judge, started, ApiError::refusedByPolicy);
         return started;
     }
 
@@ -181,17 +182,22 @@ final class PolicyReview implements ChangeReview, CallerRights {
         });
     }
 
-    private void refuse(Judge judge, List<Workload> workloads, Function<String, RuntimeException> error) {
+    private interface Refusing extends BiFunction<String, List<ApiError.RefusedField>, RuntimeException> {}
+
+    private void refuse(Judge judge, List<Workload> workloads, Refusing error) {
         List<String> refusals = new ArrayList<>();
+        List<ApiError.RefusedField> fields = new ArrayList<>();
         for (Workload workload : workloads) {
             List<Wish> refused = judge.refused(workload);
             if (!refused.isEmpty() && refusals.size() < Report.SHOWN_MAX) {
                 onRefusal.accept(workload.kind());
                 refusals.add(Wish.refusal(workload.path(), refused));
+                refused.forEach(wish -> fields.add(new ApiError.RefusedField(
+                        workload.path().toString(), wish.field(), wish.permit().wish())));
             }
         }
         if (!refusals.isEmpty()) {
-            throw error.apply(String.join("\n", refusals));
+            throw error.apply(String.join("\n", refusals), fields);
         }
     }
 
@@ -240,7 +246,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     private void checkEntering(RunSpec spec, String what) {
         permissions.checkCommandIn(spec);
         Workload workload = Workload.of(spec);
-        checkEntering(workload, judges.get().isolates(workload), what, why -> new ApiError(403, why));
+        checkEntering(workload, judges.get().isolates(workload), what, ApiError::refusedByPolicy);
     }
 
     @Override
@@ -252,13 +258,13 @@ final class PolicyReview implements ChangeReview, CallerRights {
                     running,
                     Confinement.of(task).isPresent(),
                     "exec in a task that was started without isolation",
-                    Unauthorized::new);
+                    (why, fields) -> new Unauthorized(why));
         }
     }
 
     /** A command has the powers of the task that it runs in, whoever has started that, and whenever. */
     private void checkEntering(
-            Workload workload, boolean isolated, String field, Function<String, RuntimeException> error) {
+            Workload workload, boolean isolated, String field, Refusing error) {
         Judge judge = judges.get();
         if (judge.policies().enforces() && !requester.identity().mayOperate()) {
             List<Wish> wishes = isolated ? workload.wishes() : List.of(new Wish(field, Judge.UNCONFINED));

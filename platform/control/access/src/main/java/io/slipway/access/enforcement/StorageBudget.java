@@ -8,6 +8,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,11 @@ record StorageBudget(PolicyState policies, Identity who) {
         int budget = policies.storageMb(team);
         long needed = (long) Math.ceil(size.getAsLong() / MB);
         if (needed > budget) {
-            throw new ApiError(
-                    403,
+            throw ApiError.refusedByPolicy(
                     "the " + what + " of " + team + " would take more than its storage budget of " + budget
                             + " MB; remove some. An admin allows that with: slipway policy set " + team + " --storage "
-                            + Math.max(needed, 2L * budget));
+                            + Math.max(needed, 2L * budget),
+                    List.of());
         }
     }
 

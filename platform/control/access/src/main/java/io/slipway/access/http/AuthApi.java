@@ -18,6 +18,7 @@ import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
+import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import java.util.Optional;
@@ -115,7 +116,7 @@ public final class AuthApi {
             Clock clock,
             HttpHandler auditApi,
             SingleSignOn sso) {
-        Router router = open(cluster);
+        Router router = open(cluster).onFailure(NotLeadingException.class, Bodies::notLeading);
         UsersApi users = new UsersApi(directory, sessions, passwords, cryptoExecutor);
         UsersApi.ROUTES.addTo(router, users);
         SsoApi.ROUTES.addTo(router, new SsoApi(sso));
@@ -128,11 +129,11 @@ public final class AuthApi {
 
     /** The API of a cluster without login: the pages that need none. All other paths return an error that says so. */
     public Router routesWithoutLogin(Cluster cluster) {
-        HttpHandler off = request -> CompletableFuture.completedStage(Bodies.error(new AuthError(
+        HttpHandler off = request -> CompletableFuture.completedStage(new AuthError(
                 404,
                 AuthError.Code.ERR_AUTH_OFF,
                 "this cluster has no login: everyone who can reach it has full access. Set auth = true in"
-                        + " master.conf, or start with 'slipway up --auth'")));
+                        + " master.conf, or start with 'slipway up --auth'").answer());
         Router router = open(cluster).mount("/acs", off).mount("/system/v1/audit", off);
         router.on(
                 "GET",

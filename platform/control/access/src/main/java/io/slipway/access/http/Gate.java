@@ -19,6 +19,7 @@ import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ChangeReview;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import java.util.List;
@@ -197,7 +198,7 @@ public final class Gate implements HttpHandler {
             HttpRequest request, Match match, Caller.Unknown unknown, int attempts) {
         Optional<String> awaited = lag.awaited().get();
         if (unknown.doubt() != Sessions.Doubt.NONE && awaited.isPresent()) {
-            return done(Bodies.error(AuthError.noLeader(awaited.get())));
+            return done(AuthError.noLeader(awaited.get()).answer());
         }
         if (unknown.doubt() == Sessions.Doubt.UNHEARD && lag.isPossible() && attempts > 1) {
             return lag.retry(() -> authorize(request, match, attempts - 1));
@@ -210,16 +211,16 @@ public final class Gate implements HttpHandler {
     }
 
     private HttpResponse notLoggedIn(Throwable failure) {
-        Throwable cause = Bodies.cause(failure);
+        Throwable cause = Failures.cause(failure);
         if (cause instanceof Login.TooMany tooMany) {
             metrics.count("auth.refused", "status", "429");
-            return Bodies.tooMany(tooMany);
+            return tooMany.answer();
         }
         if (cause instanceof AuthError error) {
             metrics.count("auth.refused", "status", String.valueOf(error.status()));
             return error.status() == 401
                     ? unauthorized("the name or the password in the Authorization field is wrong")
-                    : Bodies.error(error);
+                    : error.answer();
         }
         throw failure instanceof RuntimeException known ? known : new IllegalStateException(failure);
     }

@@ -16,6 +16,7 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Tree;
 import io.slipway.json.Json;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,7 @@ final class LoginApi {
                     .follower(Follower.LOGIN)
                     .reads(Credentials.class)
                     .returns(200, Session.class)
-                    .by((api, request, path) -> Bodies.guarded(() -> api.byProgram(request))),
+                    .by((api, request, path) -> api.byProgram(request)),
             Route.of("listProviders", "GET", "/acs/api/v1/auth/providers", Need.OPEN, "Lists the ways to log in.")
                     .follower(Follower.HERE)
                     .returns(200, "dcos-users:object dcos-services:object sso:object")
@@ -130,7 +131,7 @@ final class LoginApi {
                         303,
                         Headers.of("Location", destination, "Cache-Control", "no-store", "Set-Cookie", cookie(issued)),
                         new byte[0]))
-                .exceptionally(failure -> errorPage(Bodies.cause(failure), uid, destination));
+                .exceptionally(failure -> errorPage(Failures.cause(failure), uid, destination));
     }
 
     private LoginPage page() {

@@ -9,6 +9,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
+import io.slipway.runtime.loop.Failures;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -29,16 +30,16 @@ record SsoApi(SingleSignOn sso) {
     static final Routes<SsoApi> ROUTES = Routes.of(
             Route.of("getSso", "GET", PATH, Need.ADMINISTER, "Returns the settings of single sign-on.")
                     .returns(200, View.class)
-                    .by((api, request, path) -> Bodies.guarded(() -> CompletableFuture.completedFuture(
-                            api.view(api.sso.provider().orElseThrow(SsoApi::off))))),
+                    .by((api, request, path) -> CompletableFuture.completedFuture(
+                            api.view(api.sso.provider().orElseThrow(SsoApi::off)))),
             Route.of("changeSso", "PATCH", PATH, Need.ADMINISTER, "Sets up or changes single sign-on.")
                     .reads(Change.class)
                     .returns(200, View.class)
-                    .by((api, request, path) -> Bodies.guarded(() -> api.configure(api.changed(read(request))))),
+                    .by((api, request, path) -> api.configure(api.changed(read(request)))),
             Route.of("deleteSso", "DELETE", PATH, Need.ADMINISTER, "Removes single sign-on with its users.")
                     .returns(204)
                     .by((api, request, path) ->
-                            Bodies.guarded(() -> api.sso.remove().thenApply(done -> HttpResponse.empty(204)))));
+                            api.sso.remove().thenApply(done -> HttpResponse.empty(204))));
 
     /** The parameters on which the code flow and its safety depend. */
     private static final Set<String> OWN_PARAMETERS = Set.of(
@@ -117,7 +118,7 @@ record SsoApi(SingleSignOn sso) {
         return sso.configure(wanted)
                 .thenApply(this::view)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        Bodies.cause(failure) instanceof AuthError error && error.status() == 502
+                        Failures.cause(failure) instanceof AuthError error && error.status() == 502
                                 ? new AuthError(
                                         400,
                                         error.code(),

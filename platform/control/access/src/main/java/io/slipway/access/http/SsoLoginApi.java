@@ -19,6 +19,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.files.Sha256;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +75,7 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
                     .reads(Code.class)
                     .returns(200, LoginApi.Session.class)
                     .by((api, request, path) ->
-                            Bodies.guarded(() -> CompletableFuture.completedFuture(api.redeem(request)))));
+                            CompletableFuture.completedFuture(api.redeem(request))));
 
     private record Code(Optional<String> code, Optional<String> verifier) {}
 
@@ -198,7 +199,7 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
     }
 
     private static AuthError error(Throwable failure) {
-        Throwable cause = Bodies.cause(failure);
+        Throwable cause = Failures.cause(failure);
         if (cause instanceof NotLeadingException) {
             return AuthError.noLeader(String.valueOf(cause.getMessage()));
         }

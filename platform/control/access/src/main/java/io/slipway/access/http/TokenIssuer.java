@@ -7,6 +7,7 @@ import io.slipway.access.users.Accounts;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.User;
 import io.slipway.http.HttpRequest;
+import io.slipway.runtime.loop.Failures;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +69,7 @@ record TokenIssuer(
     }
 
     private static boolean isUnauthorized(Throwable failure) {
-        return Bodies.cause(failure) instanceof AuthError error && error.status() == 401;
+        return Failures.cause(failure) instanceof AuthError error && error.status() == 401;
     }
 
     private CompletableFuture<Sessions.Issued> issued(
@@ -87,7 +88,7 @@ record TokenIssuer(
     }
 
     private void logRefusal(HttpRequest request, String uid, @Nullable Throwable failure) {
-        if (failure != null && Bodies.cause(failure) instanceof AuthError error) {
+        if (failure != null && Failures.cause(failure) instanceof AuthError error) {
             audit.login(request, uid, "", error.status());
         }
     }

@@ -66,7 +66,7 @@ final class TokensApi {
             Route.of("rotateKeys", "POST", AUTH + "/keys/rotate", Need.ADMINISTER, "Creates a new signing key.")
                     .returns(201, KeyRow.class)
                     .by((api, request, path) ->
-                            Bodies.guarded(() -> api.directory.rotate().thenApply(key -> Bodies.json(201, key(key))))),
+                            api.directory.rotate().thenApply(key -> Bodies.json(201, key(key)))),
             Route.of(
                             "listTokens",
                             "GET",
@@ -155,7 +155,7 @@ final class TokensApi {
             HttpRequest request, Function<Caller.Known, CompletableFuture<HttpResponse>> answer) {
         return callers.of(request) instanceof Caller.Known known
                         && known.identity().hasAccount()
-                ? Bodies.guarded(() -> answer.apply(known))
+                ? answer.apply(known)
                 : CompletableFuture.completedFuture(Gate.unauthorized("this is for accounts"));
     }
 

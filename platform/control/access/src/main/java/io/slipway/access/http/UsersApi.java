@@ -40,15 +40,15 @@ final class UsersApi {
                     .by((api, request, path) -> done(200, api.list(request))),
             Route.of("getUser", "GET", ONE, Need.ADMINISTER, "Returns a user.")
                     .returns(200, UserRow.class)
-                    .by((api, request, path) -> Bodies.guarded(() -> done(200, api.user(api.find(path.get("uid")))))),
+                    .by((api, request, path) -> done(200, api.user(api.find(path.get("uid"))))),
             Route.of("createUser", "PUT", ONE, Need.ADMINISTER, "Creates a user or a service account.")
                     .reads(UserChange.class)
                     .returns(201)
-                    .by((api, request, path) -> Bodies.guarded(() -> api.create(request, path.get("uid")))),
+                    .by((api, request, path) -> api.create(request, path.get("uid"))),
             Route.of("changeUser", "PATCH", ONE, Need.ADMINISTER, "Changes a user.")
                     .reads(UserChange.class)
                     .returns(204)
-                    .by((api, request, path) -> Bodies.guarded(() -> api.change(request, path.get("uid")))),
+                    .by((api, request, path) -> api.change(request, path.get("uid"))),
             Route.of("deleteUser", "DELETE", ONE, Need.ADMINISTER, "Removes a user.")
                     .returns(204)
                     .by((api, request, path) -> noContent(() -> api.directory.remove(path.get("uid")))),
@@ -57,8 +57,8 @@ final class UsersApi {
                     .by((api, request, path) -> noContent(() -> api.directory.revokeAll(path.get("uid")))),
             Route.of("listGrants", "GET", GRANTS, Need.ADMINISTER, "Lists the roles of a user.")
                     .returns(200, GrantList.class)
-                    .by((api, request, path) -> Bodies.guarded(() -> done(
-                            200, new GrantList(grants(api.find(path.get("uid")).grants()))))),
+                    .by((api, request, path) -> done(
+                            200, new GrantList(grants(api.find(path.get("uid")).grants())))),
             Route.of("grantRole", "PUT", GRANTS, Need.ADMINISTER, "Gives a user a role.")
                     .reads(GrantRow.class)
                     .returns(204)
@@ -213,7 +213,7 @@ final class UsersApi {
     }
 
     private static CompletableFuture<HttpResponse> noContent(Supplier<CompletableFuture<User>> change) {
-        return Bodies.guarded(() -> change.get().thenApply(user -> HttpResponse.empty(204)));
+        return change.get().thenApply(user -> HttpResponse.empty(204));
     }
 
     private static CompletableFuture<HttpResponse> done(int status, Object body) {

@@ -115,7 +115,7 @@ public record Visitors(Callers callers, boolean on, Metrics metrics, Supplier<Op
     private Refused refused(Caller.Unknown unknown, HttpRequest request) {
         Optional<String> waitReason = unknown.doubt() == Sessions.Doubt.NONE ? Optional.empty() : awaited.get();
         if (waitReason.isPresent()) {
-            return new Refused(Bodies.error(AuthError.noLeader(waitReason.get())));
+            return new Refused(AuthError.noLeader(waitReason.get()).answer());
         }
         metrics.count("auth.refused", "status", "401");
         return new Refused(

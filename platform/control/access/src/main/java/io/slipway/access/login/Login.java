@@ -5,9 +5,11 @@ import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.Accounts;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.User;
+import io.slipway.http.HttpError;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,16 +55,23 @@ public final class Login {
     }
 
     /** The login was refused without a check of the password; the client can retry later. */
-    public static final class TooMany extends RuntimeException {
+    public static final class TooMany extends HttpError {
         private final long seconds;
 
         TooMany(Duration wait) {
-            super("too many wrong logins; try again in " + seconds(wait) + " s", null, false, false);
+            super(429, "too many wrong logins; try again in " + seconds(wait) + " s");
             this.seconds = seconds(wait);
         }
 
         private static long seconds(Duration wait) {
             return Math.max(1, wait.plusMillis(999).toSeconds());
+        }
+
+        @Override
+        public HttpResponse answer() {
+            HttpResponse answer =
+                    new AuthError(429, AuthError.Code.ERR_TOO_MANY_ATTEMPTS, String.valueOf(getMessage())).answer();
+            return answer.withHeaders(answer.headers().with("Retry-After", String.valueOf(seconds)));
         }
 
         /** How many seconds the client has to wait. */

@@ -1,9 +1,11 @@
 package io.slipway.access.secrets;
 
 import io.slipway.http.HttpHandler;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.paths.Component;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.Decision;
+import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -73,7 +75,9 @@ public final class Secrets {
 
     /** The API of DC/OS, with absolute paths. */
     public HttpHandler api(SecretUser.Finder users) {
-        return SecretsApi.ROUTES.router(new SecretsApi(this, users));
+        return SecretsApi.ROUTES
+                .router(new SecretsApi(this, users))
+                .onFailure(NotLeadingException.class, RetryResponses::unavailable);
     }
 
     /** The paths of the secrets at and below a path. */
@@ -102,7 +106,7 @@ public final class Secrets {
         return core.history(path);
     }
 
-    /** @throws SecretError if there is none */
+    /** @throws AuthError if there is none */
     String valueOf(String path, int version) {
         return core.version(path, version).value();
     }

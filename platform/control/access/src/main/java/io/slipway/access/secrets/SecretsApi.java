@@ -1,6 +1,7 @@
 package io.slipway.access.secrets;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.access.users.AuthError;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -16,8 +17,6 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.ChangeReview;
-import io.slipway.replication.NotLeadingException;
-import io.slipway.runtime.loop.Failures;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -27,9 +26,7 @@ import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -66,34 +63,33 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                     .about(unlessListed(Target.ROOT))
                     .query(LIST, DETAILS)
                     .returns(200, Content.class)
-                    .by((api, request, path) -> guarded(() -> list(api.secrets, api.users, "", request))),
+                    .by((api, request, path) -> list(api.secrets, api.users, "", request)),
             Route.of("getSecret", "GET", ONE, Need.SECRET, "Returns a secret.")
                     .about(unlessListed(PATH))
                     .query(LIST, DETAILS, Parameter.whole("version", "An earlier version."))
                     .returns(200, Content.class)
-                    .by((api, request, path) -> guarded(() -> flag(request, "list")
+                    .by((api, request, path) -> flag(request, "list")
                             ? list(api.secrets, api.users, path.get("path"), request)
-                            : done(read(api.secrets, path.get("path"), request)))),
+                            : done(read(api.secrets, path.get("path"), request))),
             Route.of("createSecret", "PUT", ONE, Need.SECRET, "Creates a secret.")
                     .about(PATH)
                     .reads(Value.class)
                     .returns(201)
-                    .by((api, request, path) -> guarded(() -> api.secrets
+                    .by((api, request, path) -> api.secrets
                             .create(path.get("path"), value(request), review(request))
-                            .thenApply(done -> HttpResponse.empty(201)))),
+                            .thenApply(done -> HttpResponse.empty(201))),
             Route.of("changeSecret", "PATCH", ONE, Need.SECRET, "Gives a secret a new value.")
                     .about(PATH)
                     .query(Parameter.text("rollback", "Instead of a body: a version to restore, or 'previous'."))
                     .reads(Value.class)
                     .returns(204)
-                    .by((api, request, path) -> guarded(() ->
-                            change(api.secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204)))),
+                    .by((api, request, path) -> change(api.secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))),
             Route.of("deleteSecret", "DELETE", ONE, Need.SECRET, "Deletes a secret.")
                     .about(PATH)
                     .query(Parameter.flag("force", "Whether a secret in use is deleted."))
                     .returns(204)
-                    .by((api, request, path) -> guarded(() -> remove(api.secrets, api.users, path.get("path"), request)
-                            .thenApply(warnings -> HttpResponse.empty(204).withWarnings(warnings)))));
+                    .by((api, request, path) -> remove(api.secrets, api.users, path.get("path"), request)
+                            .thenApply(warnings -> HttpResponse.empty(204).withWarnings(warnings))));
 
     private static Target unlessListed(Target target) {
         return (request, path) -> flag(request, "list") ? List.of() : target.paths(request, path);
@@ -151,7 +147,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
 
     private static int version(String text) {
         if (!text.matches("[1-9][0-9]{0,8}")) {
-            throw SecretError.invalid("the version is '" + text + "'; expected a number from 1");
+            throw AuthError.invalid("the version is '" + text + "'; expected a number from 1");
         }
         return Integer.parseInt(text);
     }
@@ -174,9 +170,9 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                     + names.stream().limit(NAMED_USERS).collect(Collectors.joining(", "))
                     + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "");
             if (expectsRefusal(request)) {
-                throw new SecretError(
+                throw new AuthError(
                         409,
-                        "ERR_SECRET_IN_USE",
+                        AuthError.Code.ERR_SECRET_IN_USE,
                         need + "; remove it there first, or delete it anyway with --force (?force=true)");
             }
             return secrets.remove(path)
@@ -195,7 +191,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                 .first("version")
                 .map(number -> secrets.valueOf(path, version(number)))
                 .or(() -> secrets.find(path))
-                .orElseThrow(() -> SecretError.unknown(path));
+                .orElseThrow(() -> SecretsCore.unknown(path));
         return content(new Content(value, null, null));
     }
 
@@ -212,10 +208,10 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
         try {
             body = ParsedBody.take(request, JsonNode.class, Json::parse);
         } catch (JsonException e) {
-            throw SecretError.invalid("the body is not JSON; expected {\"value\":\"...\"}");
+            throw AuthError.invalid("the body is not JSON; expected {\"value\":\"...\"}");
         }
         if (body == null || !body.path("value").isTextual()) {
-            throw SecretError.invalid("the body has no text 'value'; expected {\"value\":\"...\"}");
+            throw AuthError.invalid("the body has no text 'value'; expected {\"value\":\"...\"}");
         }
         return JsonCodec.PLAIN.read(body, Value.class).value();
     }
@@ -227,39 +223,11 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw SecretError.invalid("the value is no text in UTF-8; encode it, for instance with base64");
+            throw AuthError.invalid("the value is no text in UTF-8; encode it, for instance with base64");
         }
     }
 
-    private static CompletionStage<HttpResponse> guarded(Supplier<CompletionStage<HttpResponse>> work) {
-        CompletionStage<HttpResponse> answer;
-        try {
-            answer = work.get();
-        } catch (SecretError e) {
-            return done(error(e));
-        }
-        return answer.exceptionally(failure -> {
-            Throwable cause = Failures.cause(failure);
-            if (cause instanceof SecretError error) {
-                return error(error);
-            }
-            if (cause instanceof NotLeadingException) {
-                HttpResponse.Full busy = HttpResponse.message(
-                        503, "no master leads now: " + cause.getMessage() + ". Nothing was changed; try again.");
-                return new HttpResponse.Full(503, busy.headers().with("Retry-After", "1"), busy.body());
-            }
-            throw failure instanceof RuntimeException known ? known : new CompletionException(failure);
-        });
-    }
 
-    private static HttpResponse error(SecretError error) {
-        return json(
-                error.status(),
-                Json.object()
-                        .put("title", error.status() == 404 ? "Not Found" : "Refused")
-                        .put("description", error.getMessage())
-                        .put("code", error.code()));
-    }
 
     private static HttpResponse json(int status, JsonNode body) {
         return new HttpResponse.Full(

@@ -1,5 +1,6 @@
 package io.slipway.access.secrets;
 
+import io.slipway.access.users.AuthError;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.marathonapi.ApiError;
@@ -66,15 +67,15 @@ final class SecretsCore implements Core<SecretRecord> {
         return histories.getOrDefault(path, SecretHistory.UNDATED);
     }
 
-    /** @throws SecretError if the secret or this version of it does not exist */
+    /** @throws AuthError if the secret or this version of it does not exist */
     SecretHistory.Kept version(String path, int number) {
         return history(path)
-                .with(find(path).orElseThrow(() -> SecretError.unknown(path)))
+                .with(find(path).orElseThrow(() -> unknown(path)))
                 .filter(kept -> kept.version().number() == number)
                 .findFirst()
-                .orElseThrow(() -> new SecretError(
+                .orElseThrow(() -> new AuthError(
                         404,
-                        "ERR_UNKNOWN_VERSION",
+                        AuthError.Code.ERR_UNKNOWN_VERSION,
                         "the secret '" + path + "' has no " + (number == 0 ? "earlier version" : "version " + number)
                                 + "; 'slipway secret show " + path + "' lists those that are kept"));
     }
@@ -102,25 +103,25 @@ final class SecretsCore implements Core<SecretRecord> {
                 .toList();
     }
 
-    /** @throws SecretError if the secret exists, or the path or value is not valid */
+    /** @throws AuthError if the secret exists, or the path or value is not valid */
     Decision<SecretRecord, Void, Boolean> create(String path, String value) {
         if (values.containsKey(path)) {
-            throw new SecretError(
+            throw new AuthError(
                     409,
-                    "ERR_SECRET_EXISTS",
+                    AuthError.Code.ERR_SECRET_EXISTS,
                     "there is a secret '" + path + "' already; change it with PATCH, or 'slipway secret create"
                             + " --replace'");
         }
         if (values.size() >= SECRETS_MAX) {
-            throw SecretError.invalid("there are " + SECRETS_MAX + " secrets already, which is the limit");
+            throw AuthError.invalid("there are " + SECRETS_MAX + " secrets already, which is the limit");
         }
         return put(path, value);
     }
 
-    /** @throws SecretError if the secret does not exist, or the value is not valid */
+    /** @throws AuthError if the secret does not exist, or the value is not valid */
     Decision<SecretRecord, Void, Boolean> change(String path, String value) {
         if (!values.containsKey(path)) {
-            throw SecretError.unknown(path);
+            throw unknown(path);
         }
         return put(path, value);
     }
@@ -129,21 +130,21 @@ final class SecretsCore implements Core<SecretRecord> {
         check(path, value);
         String before = values.getOrDefault(path, "");
         if (totalLength - before.length() + value.length() > TOTAL_LENGTH_MAX) {
-            throw SecretError.invalid("all secrets together would be longer than " + TOTAL_LENGTH_MAX
+            throw AuthError.invalid("all secrets together would be longer than " + TOTAL_LENGTH_MAX
                     + " characters, which is the limit; delete some");
         }
         return new Decision<>(List.of(new SecretRecord.Put(path, value)), List.of(), true);
     }
 
-    /** @throws SecretError if the secret does not exist */
+    /** @throws AuthError if the secret does not exist */
     Decision<SecretRecord, Void, Boolean> remove(String path) {
         if (!values.containsKey(path)) {
-            throw SecretError.unknown(path);
+            throw unknown(path);
         }
         return new Decision<>(List.of(new SecretRecord.Removed(path)), List.of(), true);
     }
 
-    /** @throws SecretError if the decision lets the secrets of a team grow beyond its budget */
+    /** @throws AuthError if the decision lets the secrets of a team grow beyond its budget */
     Decision<SecretRecord, Void, Boolean> reviewed(
             Decision<SecretRecord, Void, Boolean> decision, ChangeReview review) {
         for (SecretRecord record : decision.records()) {
@@ -169,7 +170,7 @@ final class SecretsCore implements Core<SecretRecord> {
                                     .mapToLong(secret -> size(secret.getValue()))
                                     .sum());
         } catch (ApiError e) {
-            throw new SecretError(e.status(), "ERR_FORBIDDEN", String.valueOf(e.getMessage()));
+            throw new AuthError(e.status(), AuthError.Code.ERR_FORBIDDEN, String.valueOf(e.getMessage()));
         }
     }
 
@@ -180,15 +181,15 @@ final class SecretsCore implements Core<SecretRecord> {
 
     private static void check(String path, String value) {
         if (path.length() > PATH_MAX || !PATH.matcher(path).matches()) {
-            throw SecretError.invalid("the path of a secret '" + path + "': expected parts of letters, digits and . _ -"
+            throw AuthError.invalid("the path of a secret '" + path + "': expected parts of letters, digits and . _ -"
                     + " with slashes between, such as shop/db-password, at most " + PATH_MAX + " characters");
         }
         if (value.length() > VALUE_MAX) {
-            throw SecretError.invalid("the value has " + value.length() + " characters, at most " + VALUE_MAX
+            throw AuthError.invalid("the value has " + value.length() + " characters, at most " + VALUE_MAX
                     + " are possible; store large files elsewhere and only their key here");
         }
         if (value.indexOf('\0') >= 0) {
-            throw SecretError.invalid("the value holds a zero byte, which neither variables nor texts can have; encode"
+            throw AuthError.invalid("the value holds a zero byte, which neither variables nor texts can have; encode"
                     + " it, for instance with base64");
         }
     }
@@ -259,5 +260,12 @@ final class SecretsCore implements Core<SecretRecord> {
         certificates.clear();
         restored.forEach(certificates::put);
         totalLength = restored.values().stream().mapToLong(String::length).sum();
+    }
+
+    static AuthError unknown(String path) {
+        return new AuthError(
+                404,
+                AuthError.Code.ERR_UNKNOWN_SECRET,
+                "there is no secret '" + path + "'; 'slipway secret list' shows them");
     }
 }

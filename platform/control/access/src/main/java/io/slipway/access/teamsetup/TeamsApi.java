@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** {@code /slipway/v1/teams}: lists, shows, sets up and removes teams. Thread-safe. */
 public final class TeamsApi {
@@ -40,12 +39,12 @@ public final class TeamsApi {
             Route.of("listTeams", "GET", PREFIX, Need.VIEW, "Lists the teams.")
                     .shows(Shows.OWN)
                     .returns(200, Listing.class)
-                    .by((api, request, path) -> guarded(() -> api.list(request))),
+                    .by((api, request, path) -> api.list(request)),
             Route.of("getTeam", "GET", ONE, Need.VIEW, "Returns a team; its members only to members and operators.")
                     .shows(Shows.OWN)
                     .returns(200, TeamReport.Details.class)
                     .by((api, request, path) ->
-                            guarded(() -> api.show(request, path.get("name"), new TeamSetup.Result(false, List.of())))),
+                            api.show(request, path.get("name"), new TeamSetup.Result(false, List.of()))),
             Route.of("putTeam", "PUT", ONE, Need.ADMINISTER, "Sets up a team, or changes it.")
                     .query(FORCE)
                     .reads(TeamChange.class)
@@ -62,11 +61,11 @@ public final class TeamsApi {
                             Parameter.flag("report", "Answer with what stays."))
                     .returns(204)
                     .returns(200, RemovedTeam.class)
-                    .by((api, request, path) -> guarded(() -> api.setup
+                    .by((api, request, path) -> api.setup
                             .remove(path.get("name"), request.query().flag("wipe", false))
                             .thenApply(stays -> request.query().flag("report", false)
                                     ? HttpResponse.json(200, Teams.JSON.bytes(new RemovedTeam(stays)))
-                                    : HttpResponse.empty(204)))));
+                                    : HttpResponse.empty(204))));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("teams", PREFIX).serves(ROUTES);
@@ -94,17 +93,17 @@ public final class TeamsApi {
                 .gauge("teams.defined", () -> parts.teams().view().teams().size());
         TeamsApi api = new TeamsApi(parts, context);
         EventLoop.Timer timer = context.loop().every(RESTORE_PERIOD, api.setup::restoreGroups);
-        return Started.serving(ROUTES.router(api)).withClose(timer::cancel);
+        return Started.serving(PolicyApi.withFailures(ROUTES.router(api))).withClose(timer::cancel);
     }
 
     private CompletionStage<HttpResponse> apply(HttpRequest request, String name, boolean create) {
-        return guarded(() -> setup.apply(
+        return setup.apply(
                         name,
                         change(request),
                         create,
                         request.query().flag("force", false),
                         request.attached(Requester.class))
-                .thenCompose(result -> show(request, name, result)));
+                .thenCompose(result -> show(request, name, result));
     }
 
     private CompletableFuture<HttpResponse> list(HttpRequest request) {
@@ -177,9 +176,4 @@ public final class TeamsApi {
         });
     }
 
-    private static CompletionStage<HttpResponse> guarded(Supplier<CompletableFuture<HttpResponse>> work) {
-        return CompletableFuture.completedFuture(work)
-                .thenCompose(Supplier::get)
-                .exceptionally(PolicyApi::failure);
-    }
 }

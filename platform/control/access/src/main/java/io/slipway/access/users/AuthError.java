@@ -1,8 +1,11 @@
 package io.slipway.access.users;
 
-/** A request about users, tokens or keys that is refused. */
-public final class AuthError extends RuntimeException {
-    private final int status;
+import io.slipway.json.Json;
+import io.slipway.http.HttpError;
+import io.slipway.http.HttpResponse;
+
+/** A request about users, tokens, keys or secrets that is refused, with the body that DC/OS has for that. */
+public final class AuthError extends HttpError {
     private final Code code;
 
     /** The kind of error. */
@@ -29,6 +32,14 @@ public final class AuthError extends RuntimeException {
         ERR_NO_LEADER("No Leader"),
         /** The provider for single sign-on cannot be reached, or its response cannot be used. */
         ERR_PROVIDER("Provider Error"),
+        /** The secret does not exist. */
+        ERR_UNKNOWN_SECRET("Not Found"),
+        /** The secret has no such version. */
+        ERR_UNKNOWN_VERSION("Not Found"),
+        /** The secret already exists. */
+        ERR_SECRET_EXISTS("Refused"),
+        /** Apps, pods or jobs need the secret. */
+        ERR_SECRET_IN_USE("Refused"),
         /** The path does not exist. */
         ERR_NOT_FOUND("Not Found");
 
@@ -38,22 +49,23 @@ public final class AuthError extends RuntimeException {
             this.title = title;
         }
 
-        /** For users. */
-        public String title() {
-            return title;
-        }
     }
 
     /** @param message the problem and its solution */
     public AuthError(int status, Code code, String message) {
-        super(message);
-        this.status = status;
+        super(status, message);
         this.code = code;
     }
 
-    /** The HTTP status. */
-    public int status() {
-        return status;
+    @Override
+    public HttpResponse.Full answer() {
+        HttpResponse.Full answer = HttpResponse.json(
+                status(),
+                Json.bytes(Json.object()
+                        .put("title", code.title)
+                        .put("description", getMessage())
+                        .put("code", code.name())));
+        return status() == 503 ? answer.withHeaders(answer.headers().with("Retry-After", "1")) : answer;
     }
 
     public Code code() {

@@ -3,6 +3,7 @@ package io.slipway.access.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.access.users.AuthError;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
@@ -37,14 +38,14 @@ class SecretsCoreTest {
     void otherPathsAreRefused(String path) {
         assertThatThrownBy(() -> core.create(path, "x"))
                 .isInstanceOfSatisfying(
-                        SecretError.class, error -> assertThat(error.status()).isEqualTo(400));
+                        AuthError.class, error -> assertThat(error.status()).isEqualTo(400));
     }
 
     @Test
     void aPathHasAtMost512Characters() {
         create("a".repeat(512), "x");
 
-        assertThatThrownBy(() -> core.create("a".repeat(513), "x")).isInstanceOf(SecretError.class);
+        assertThatThrownBy(() -> core.create("a".repeat(513), "x")).isInstanceOf(AuthError.class);
     }
 
     @Test

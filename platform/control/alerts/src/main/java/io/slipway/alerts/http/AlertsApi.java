@@ -2,11 +2,11 @@ package io.slipway.alerts.http;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.alerts.Alerts;
-import io.slipway.alerts.state.AlertException;
 import io.slipway.alerts.state.AlertRecord;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
 import io.slipway.alerts.state.Silence;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -19,16 +19,12 @@ import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.membership.RetryResponses;
-import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.health.Problem;
-import io.slipway.runtime.loop.Failures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -80,7 +76,8 @@ public final class AlertsApi implements HttpHandler {
     private final Alerts alerts;
     private final Function<HttpRequest, User> users;
     private final Predicate<String> teams;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(JsonException.class, HttpError::invalidBody);
 
     /**
      * The sender of a request, with the paths of workloads that it may change.
@@ -117,10 +114,8 @@ public final class AlertsApi implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedFuture(request)
-                .<HttpResponse>thenCompose(same -> router.handle(same).thenApply(response -> response))
-                .exceptionally(AlertsApi::refusal);
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     private CompletableFuture<HttpResponse> add(HttpRequest request, String name) {
@@ -149,7 +144,7 @@ public final class AlertsApi implements HttpHandler {
                     .filter(outbox -> outbox.receiver().name().equals(name))
                     .map(outbox -> row(outbox, true))
                     .findAny()
-                    .orElseThrow(() -> new AlertException(409, "somebody has removed '" + name + "' meanwhile"));
+                    .orElseThrow(() -> new HttpError(409, "somebody has removed '" + name + "' meanwhile"));
             return json(row)
                     .withWarnings(row.teams().stream()
                             .filter(teams.negate())
@@ -214,14 +209,14 @@ public final class AlertsApi implements HttpHandler {
                 .thenApply(done -> HttpResponse.empty(204));
     }
 
-    private static AlertException noSilence(String id) {
-        return new AlertException(
+    private static HttpError noSilence(String id) {
+        return new HttpError(
                 404, "there is no silence '" + id + "', or it has ended; 'slipway alert list' shows them");
     }
 
     private static void authorize(User user, Silence silence) {
         if (!user.operates() && (silence.path().equals("/") || !user.changes().test(silence.path()))) {
-            throw new AlertException(
+            throw new HttpError(
                     403,
                     user.name() + " may not change silences for " + silence.path()
                             + "; developers need one of their own paths, as in --path /shop");
@@ -280,16 +275,4 @@ public final class AlertsApi implements HttpHandler {
         return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
     }
 
-    private static HttpResponse refusal(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof AlertException refused) {
-            return HttpResponse.message(refused.status(), message);
-        } else if (cause instanceof JsonException) {
-            return HttpResponse.message(400, "the body is not valid: " + message);
-        } else if (cause instanceof NotLeadingException) {
-            return RetryResponses.notLeading(message);
-        }
-        throw new CompletionException(cause);
-    }
 }

@@ -1,7 +1,7 @@
 package io.slipway.alerts.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.alerts.state.AlertException;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.ParsedBody;
 import io.slipway.json.Json;
@@ -19,7 +19,7 @@ final class Fields {
         try {
             body = ParsedBody.take(request, JsonNode.class, Json::parse);
         } catch (JsonException e) {
-            throw new AlertException(400, "the body is not JSON"); // the cause could quote a secret
+            throw new HttpError(400, "the body is not JSON"); // the cause could quote a secret
         }
         check(
                 body.isObject(),
@@ -41,7 +41,7 @@ final class Fields {
 
     static void check(boolean valid, String otherwise) {
         if (!valid) {
-            throw new AlertException(400, otherwise);
+            throw new HttpError(400, otherwise);
         }
     }
 }

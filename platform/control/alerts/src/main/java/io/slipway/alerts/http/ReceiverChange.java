@@ -1,8 +1,8 @@
 package io.slipway.alerts.http;
 
-import io.slipway.alerts.state.AlertException;
 import io.slipway.alerts.state.Receiver;
 import io.slipway.alerts.state.Route;
+import io.slipway.http.HttpError;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.pem.Pem;
 import java.net.URI;
@@ -34,7 +34,7 @@ record ReceiverChange(
         Receiver.Type kind = Stream.of(Receiver.Type.values())
                 .filter(one -> one.text().equals(text))
                 .findAny()
-                .orElseThrow(() -> new AlertException(
+                .orElseThrow(() -> new HttpError(
                         400, "the type '" + text + "' is unknown; expected webhook, slack, alertmanager or heartbeat"));
         return appliedTo(new Receiver(
                 Fields.name("the name", name),
@@ -118,7 +118,7 @@ record ReceiverChange(
             Fields.check(found.isEmpty() == pem.isEmpty() && found.length() <= CA_MAX, expected);
             return found;
         } catch (GeneralSecurityException e) {
-            throw new AlertException(400, expected);
+            throw new HttpError(400, expected);
         }
     }
 

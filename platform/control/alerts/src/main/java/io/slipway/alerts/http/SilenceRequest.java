@@ -1,7 +1,7 @@
 package io.slipway.alerts.http;
 
-import io.slipway.alerts.state.AlertException;
 import io.slipway.alerts.state.Silence;
+import io.slipway.http.HttpError;
 import io.slipway.runtime.health.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +52,7 @@ record SilenceRequest(
                     .filter(one -> one.id().equals(id))
                     .map(Problem::path)
                     .findAny()
-                    .orElseThrow(() -> new AlertException(
+                    .orElseThrow(() -> new HttpError(
                             404,
                             "there is no problem '" + id + "' now; 'slipway health --json' has their ids."
                                     + " To silence an app or a node, also in advance, use --path or --subject"));

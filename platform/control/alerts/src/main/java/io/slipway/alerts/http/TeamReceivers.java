@@ -1,9 +1,9 @@
 package io.slipway.alerts.http;
 
-import io.slipway.alerts.state.AlertException;
 import io.slipway.alerts.state.AlertsCore;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
+import io.slipway.http.HttpError;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -30,11 +30,11 @@ record TeamReceivers(AlertsApi.User user) {
                 || teamOf(receiver).filter(user.owned()::containsKey).isPresent();
     }
 
-    /** @throws AlertException 403 unless the user manages it */
+    /** @throws HttpError 403 unless the user manages it */
     Receiver own(Receiver receiver) {
         if (!manages(receiver)) {
             String team = user.owned().keySet().stream().sorted().findFirst().orElse("TEAM");
-            throw new AlertException(
+            throw new HttpError(
                     403,
                     user.name() + " may not manage the receiver '" + receiver.name()
                             + "'. An owner's receiver is named after the team,"
@@ -66,7 +66,7 @@ record TeamReceivers(AlertsApi.User user) {
                                 .filter(one -> teamOf(one.receiver()).equals(Optional.of(team)))
                                 .count()
                         >= RECEIVERS_MAX) {
-            throw new AlertException(
+            throw new HttpError(
                     409, "the team " + team + " has " + RECEIVERS_MAX + " receivers already; remove one");
         }
         return wanted;
@@ -82,7 +82,7 @@ record TeamReceivers(AlertsApi.User user) {
                         .anyMatch(form -> allowed.startsWith("*.")
                                 ? form.endsWith(allowed.substring(1))
                                 : form.equals(allowed)))) {
-            throw new AlertException(
+            throw new HttpError(
                     403,
                     "the team " + team + " may not send alerts to " + forms.get(0)
                             + ". An admin allows that with: slipway team update " + team + " --receiver-host "

@@ -1,5 +1,6 @@
 package io.slipway.alerts.state;
 
+import io.slipway.http.HttpError;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
@@ -56,11 +57,11 @@ public final class AlertsCore implements Core<AlertRecord> {
         return Optional.ofNullable(outboxes.get(name));
     }
 
-    /** @throws AlertException if there is no such receiver */
+    /** @throws HttpError if there is no such receiver */
     public Receiver receiver(String name) {
         return outbox(name)
                 .map(Outbox::receiver)
-                .orElseThrow(() -> new AlertException(
+                .orElseThrow(() -> new HttpError(
                         404, "there is no receiver '" + name + "'; 'slipway alert list' shows them"));
     }
 
@@ -76,11 +77,11 @@ public final class AlertsCore implements Core<AlertRecord> {
     public AlertRecord add(Receiver receiver) {
         Outbox known = outboxes.get(receiver.name());
         if (known != null && !known.receiver().equals(receiver)) {
-            throw new AlertException(
+            throw new HttpError(
                     409, "the receiver '" + receiver.name() + "' exists; change it with 'slipway alert update'");
         }
         if (known == null && outboxes.size() >= RECEIVERS_MAX) {
-            throw new AlertException(409, "there are " + RECEIVERS_MAX + " receivers already; remove one");
+            throw new HttpError(409, "there are " + RECEIVERS_MAX + " receivers already; remove one");
         }
         return new AlertRecord.ReceiverSet(receiver);
     }
@@ -93,7 +94,7 @@ public final class AlertsCore implements Core<AlertRecord> {
                         !one.id().equals(silence.id()) && Route.team(one.path()).equals(team))
                 .count();
         if (others >= SILENCES_PER_TEAM_MAX) {
-            throw new AlertException(
+            throw new HttpError(
                     409, "/" + team + " has " + others + " silences already; replace some by one for a path or a kind");
         }
         return new AlertRecord.SilenceSet(silence);

@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
@@ -176,7 +175,10 @@ public final class JobsApi implements HttpHandler {
 
     private final Jobs jobs;
     private final Views views;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(ApiError.class, JobsApi::refused)
+            .onFailure(NotLeadingException.class, JobsApi::notLeading)
+            .onFailure(RejectedExecutionException.class, full -> Overload.answer("The master is overloaded"));
 
     /**
      * Creates the API.
@@ -407,14 +409,12 @@ public final class JobsApi implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        CompletionStage<? extends HttpResponse> answer;
         try {
             checkSight(request);
-            answer = router.handle(request);
-        } catch (RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
+        } catch (ApiError e) {
+            return CompletableFuture.completedStage(refused(e));
         }
-        return answer.<HttpResponse>thenApply(response -> response).exceptionally(JobsApi::failed);
+        return router.handle(request);
     }
 
     /** The handler of {@link #SERVICE}, for requests whose prefix has been removed. */
@@ -436,24 +436,15 @@ public final class JobsApi implements HttpHandler {
                 .toList();
     }
 
-    private static HttpResponse failed(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        if (cause instanceof ApiError error) {
-            return json(error.status(), error.body());
-        }
-        if (cause instanceof NotLeadingException) {
-            return HttpResponse.message(
-                    503,
-                    "This master does not lead now: " + cause.getMessage()
-                            + ". Whether the request took effect is not known; read, then try again.");
-        }
-        if (cause instanceof RejectedExecutionException) {
-            return Overload.answer(
-                    HttpResponse.message(429, "The master is overloaded: nothing was changed, try again later."));
-        }
-        throw new CompletionException(cause);
+    /** Metronome's bodies have no code. */
+    private static HttpResponse refused(ApiError error) {
+        return json(error.status(), error.body());
+    }
+
+    private static HttpResponse notLeading(NotLeadingException cause) {
+        return HttpResponse.message(
+                503,
+                "This master does not lead now: " + cause.getMessage()
+                        + ". Whether the request took effect is not known; read, then try again.");
     }
 }

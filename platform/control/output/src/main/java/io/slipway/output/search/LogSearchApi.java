@@ -20,7 +20,6 @@ import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.agent.AgentInfo;
-import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -96,13 +94,7 @@ public record LogSearchApi(
             return CompletableFuture.completedStage(HttpResponse.message(400, String.valueOf(e.getMessage())));
         }
         return search.run(only)
-                .<HttpResponse>thenApply(page -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(page)))
-                .exceptionally(failure -> {
-                    if (Failures.cause(failure) instanceof NotLeadingException) {
-                        return HttpResponse.message(503, "this master is no longer the leader; try again");
-                    }
-                    throw new CompletionException(Failures.cause(failure));
-                });
+                .thenApply(page -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(page)));
     }
 
     private static Optional<LogPage.Cursor> cursor(HttpRequest request) {

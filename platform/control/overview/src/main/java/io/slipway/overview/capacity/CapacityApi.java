@@ -3,6 +3,7 @@ package io.slipway.overview.capacity;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
@@ -21,7 +22,7 @@ import io.slipway.master.Master;
 import io.slipway.master.Prospect;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.Fleet;
-import io.slipway.overview.OverviewApi;
+import io.slipway.replication.NotLeadingException;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.moves.Moves;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -76,7 +78,9 @@ public final class CapacityApi implements HttpHandler {
     private final Scheduler scheduler;
     private final Master master;
     private final Supplier<CompletableFuture<JobsState>> jobs;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(NotLeadingException.class, RetryResponses::unavailable)
+            .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
 
     private record Verdict(boolean fits, List<Fit> workloads) {}
 
@@ -92,10 +96,7 @@ public final class CapacityApi implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedStage(request)
-                .thenCompose(router::handle)
-                .<HttpResponse>thenApply(response -> response)
-                .exceptionally(OverviewApi::failed);
+        return router.handle(request);
     }
 
     private CompletionStage<Object> report(HttpRequest request) {

@@ -3,6 +3,7 @@ package io.slipway.overview.images;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
@@ -23,7 +24,6 @@ import io.slipway.master.tasks.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskId;
-import io.slipway.overview.OverviewApi;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.health.Serving;
@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,7 +85,9 @@ public final class ClusterImagesApi implements HttpHandler {
     private final Supplier<CompletableFuture<MasterView>> master;
     private final Supplier<CompletableFuture<JobsState>> jobs;
     private final Supplier<Map<String, Instant>> removals;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(NotLeadingException.class, RetryResponses::unavailable)
+            .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
 
     /** All of them: there is no answer with a part. */
     record NeededImages(List<String> images) {}
@@ -105,10 +108,7 @@ public final class ClusterImagesApi implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedStage(request)
-                .thenCompose(router::handle)
-                .<HttpResponse>thenApply(response -> response)
-                .exceptionally(OverviewApi::failed);
+        return router.handle(request);
     }
 
     private static HttpResponse json(Object body) {

@@ -1,5 +1,7 @@
 package io.slipway.scheduler.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -13,12 +15,12 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.PathSegments;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.codes.ErrorCode;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.events.EventHub;
 import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -29,6 +31,8 @@ import java.util.concurrent.RejectedExecutionException;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon REST API</a>
  */
 public final class MarathonApi implements HttpHandler {
+    private static final String OVERLOADED = "The scheduler is overloaded: nothing was changed, try again later.";
+
     /** What it serves. */
     public static final Component COMPONENT = Component.of(
                     "scheduler", "/v2", ReleaseRoutes.RESOURCE, TimelineRoutes.RESOURCE, "/ping", "/metrics", "/help")
@@ -73,7 +77,10 @@ public final class MarathonApi implements HttpHandler {
                     "/service/marathon/v2/events",
                     "/service/marathon/v2/info");
 
-    private final Router router = new Router();
+    private final Router router = new Router()
+            .onFailure(ApiError.class, Answers::error)
+            .onFailure(NotLeadingException.class, MarathonApi::notLeading)
+            .onFailure(RejectedExecutionException.class, full -> Overload.answer(Answers.message(429, OVERLOADED)));
     private final SchedulerApi scheduler;
     private final ServerInfo server;
 
@@ -102,13 +109,7 @@ public final class MarathonApi implements HttpHandler {
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         boolean head = request.method().equals("HEAD");
         HttpRequest effective = head ? request.withMethod("GET") : request;
-        CompletionStage<HttpResponse> answer;
-        try {
-            answer = dispatch(effective);
-        } catch (RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
-        }
-        return answer.exceptionally(MarathonApi::failed).thenApply(response -> finished(response, head));
+        return dispatch(effective).thenApply(response -> finished(withCode(request, response), head));
     }
 
     /**
@@ -139,25 +140,23 @@ public final class MarathonApi implements HttpHandler {
         return "/" + String.join("/", PathSegments.of(path.startsWith("/v2/pods") ? path.replace("::", "/::") : path));
     }
 
-    private static HttpResponse failed(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
+    private static HttpResponse notLeading(NotLeadingException cause) {
+        return Answers.message(
+                503,
+                "This scheduler does not lead now: " + cause.getMessage()
+                        + ". Whether the request took effect is not known; read, then try again.");
+    }
+
+    /** Errors of Slipway's own paths have a code. Those of Marathon keep their bodies. */
+    private static HttpResponse withCode(HttpRequest request, HttpResponse response) {
+        if (response.status() >= 400
+                && request.path().startsWith("/slipway/")
+                && response instanceof HttpResponse.Full full
+                && Json.parse(full.body()) instanceof ObjectNode body) {
+            body.put("code", ErrorCode.of(full.status(), body::has).text());
+            return new HttpResponse.Full(full.status(), full.headers(), Json.bytes(body));
         }
-        if (cause instanceof ApiError error) {
-            return Answers.error(error);
-        }
-        if (cause instanceof NotLeadingException) {
-            return Answers.message(
-                    503,
-                    "This scheduler does not lead now: " + cause.getMessage()
-                            + ". Whether the request took effect is not known; read, then try again.");
-        }
-        if (cause instanceof RejectedExecutionException) {
-            return Overload.answer(
-                    Answers.message(429, "The scheduler is overloaded: nothing was changed, try again later."));
-        }
-        throw new CompletionException(cause);
+        return response;
     }
 
     private HttpResponse finished(HttpResponse response, boolean head) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.SchedulerView;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -12,6 +13,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.http.paths.Target;
@@ -22,9 +24,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.marathonapi.Timestamps;
-import io.slipway.membership.RetryResponses;
-import io.slipway.replication.NotLeadingException;
-import io.slipway.runtime.loop.Failures;
 import io.slipway.services.plan.PhaseRun;
 import io.slipway.services.plan.PlanChange;
 import io.slipway.services.plan.Planner;
@@ -32,7 +31,6 @@ import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import io.slipway.services.plan.StepRun;
-import io.slipway.services.run.NodePauses;
 import io.slipway.services.run.PlanEngine;
 import io.slipway.services.run.PlanView;
 import java.util.LinkedHashMap;
@@ -40,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -74,7 +71,10 @@ public final class ServicesApi implements HttpHandler {
 
     private final PlanEngine engine;
     private final SchedulerView scheduler;
-    private final Router router = new Router();
+    private final Router router = new Router()
+            .onFailure(JsonException.class, HttpError.as(400))
+            .onFailure(PlanChange.NotFoundException.class, e -> notFound())
+            .onFailure(ApiError.class, e -> e.status() == 404 ? notFound() : Routes.answerTo(e));
 
     /** The API of the plans that {@code engine} runs. */
     public ServicesApi(PlanEngine engine, SchedulerView scheduler) {
@@ -161,20 +161,13 @@ public final class ServicesApi implements HttpHandler {
         if (!Sight.of(request).sees(below) && !FOR_ALL.matcher(below).matches()) {
             return done(HttpResponse.message(403, Sight.hidden(request.path())));
         }
-        CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-        try {
-            router.handle(request)
-                    .whenComplete((answer, failure) -> response.complete(failure == null ? answer : failed(failure)));
-        } catch (RuntimeException e) {
-            response.complete(failed(e));
-        }
-        return response;
+        return Routes.answered(router, () -> router.handle(request));
     }
 
     private CompletableFuture<Service> service(PathParameters at) {
         String app = app(at);
         return scheduler.app(PathId.absolute(app)).thenApply(found -> {
-            AppView view = found.filter(AppView::isApp).orElseThrow(() -> new NoAppException(app));
+            AppView view = found.filter(AppView::isApp).orElseThrow(() -> noApp(app));
             return new Service(ServiceSpec.of(app, view.app().labels()), ServiceState.of(view), view);
         });
     }
@@ -183,17 +176,13 @@ public final class ServicesApi implements HttpHandler {
     private static String app(PathParameters at) {
         String app = "/" + at.get("app");
         if (!app.matches("(/[a-z0-9]([a-z0-9.-]*[a-z0-9])?)+")) {
-            throw new NoAppException(app);
+            throw noApp(app);
         }
         return app;
     }
 
-    private static final class NoAppException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        NoAppException(String app) {
-            super("there is no app " + app);
-        }
+    private static HttpError noApp(String app) {
+        return new HttpError(404, "there is no app " + app);
     }
 
     /** The configurations of the SDK are the definitions of the app, and their ids are its versions. */
@@ -433,27 +422,4 @@ public final class ServicesApi implements HttpHandler {
         return HttpResponse.text(404, ELEMENT_NOT_FOUND);
     }
 
-    private static HttpResponse failed(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        String why = String.valueOf(cause.getMessage());
-        if (cause instanceof NotLeadingException) {
-            return RetryResponses.notLeading(why);
-        }
-        if (cause instanceof PlanChange.NotFoundException
-                || (cause instanceof ApiError error && error.status() == 404)) {
-            return notFound();
-        }
-        if (cause instanceof NoAppException) {
-            return HttpResponse.message(404, why);
-        }
-        if (cause instanceof PlanEngine.BusyException
-                || cause instanceof NodePauses.NeededException
-                || cause instanceof ServiceSpec.InvalidException) {
-            return HttpResponse.message(409, why);
-        }
-        if (cause instanceof Planner.RefusedException || cause instanceof JsonException) {
-            return HttpResponse.message(400, why);
-        }
-        throw new CompletionException(cause);
-    }
 }

@@ -1,5 +1,6 @@
 package io.slipway.services.plan;
 
+import io.slipway.http.HttpError;
 import io.slipway.services.plan.StepRun.State;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -31,27 +32,19 @@ public final class Planner {
 
     private Planner() {}
 
-    /** A plan cannot be started; the message says why and what to do. */
-    public static final class RefusedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        RefusedException(String message) {
-            super(message);
-        }
-    }
 
     /**
      * Creates a run with all its steps.
      *
      * @param id of the run; the ids of phases and steps are derived from it
      * @param parameters the user's values
-     * @throws RefusedException if the plan does not exist or the parameters do not fit
+     * @throws HttpError if the plan does not exist or the parameters do not fit
      */
     public static PlanRun create(
             String id, String plan, ServiceSpec spec, ServiceState state, Map<String, String> parameters, Instant now) {
         PlanSpec definition = spec.plans().get(plan);
         if (definition == null) {
-            throw new RefusedException(state.app() + " has no plan '" + plan + "' to start, only "
+            throw new HttpError(400, state.app() + " has no plan '" + plan + "' to start, only "
                     + String.join(", ", spec.plans().keySet()));
         }
         Optional<Integer> pod = pod(spec, state, parameters);
@@ -59,7 +52,7 @@ public final class Planner {
                 .flatMap(phase -> phase.work().stream())
                 .anyMatch(work -> work.kind() == Work.Kind.REPLACE);
         if (replaces && pod.isEmpty()) {
-            throw new RefusedException("the plan '" + plan + "' deletes the data of a node: name the node with the"
+            throw new HttpError(400, "the plan '" + plan + "' deletes the data of a node: name the node with the"
                     + " parameter " + POD + ", such as " + POD + "=" + spec.nodeName(0));
         }
         Map<String, String> all = new LinkedHashMap<>(parameters);
@@ -71,8 +64,8 @@ public final class Planner {
     }
 
     /** The refusal of an update without a deployment. */
-    public static RefusedException nothingToUpdate(ServiceState state) {
-        return new RefusedException("no deployment changes " + state.app() + " now. The plan '" + ServiceSpec.UPDATE
+    public static HttpError nothingToUpdate(ServiceState state) {
+        return new HttpError(400, "no deployment changes " + state.app() + " now. The plan '" + ServiceSpec.UPDATE
                 + "' starts by itself when its definition changes; to restart all nodes, use the plan '"
                 + ServiceSpec.RESTART + "'");
     }
@@ -131,7 +124,7 @@ public final class Planner {
         if (instance.isEmpty()
                 || (instance.get() >= state.target()
                         && state.node(instance.get()).isEmpty())) {
-            throw new RefusedException("there is no node '" + name + "', only "
+            throw new HttpError(400, "there is no node '" + name + "', only "
                     + String.join(
                             ", ", state.indexes().stream().map(spec::nodeName).toList()));
         }

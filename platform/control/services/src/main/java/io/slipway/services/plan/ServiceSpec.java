@@ -1,6 +1,7 @@
 package io.slipway.services.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.http.HttpError;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ServiceLabels;
@@ -63,11 +64,11 @@ public record ServiceSpec(String pod, Map<String, PlanSpec> plans, LostNodes.Pol
     }
 
     /** The label cannot be read; the message names the place and what is expected there. */
-    public static final class InvalidException extends RuntimeException {
+    public static final class InvalidException extends HttpError {
         private static final long serialVersionUID = 1;
 
         InvalidException(String message) {
-            super("the label " + LABEL + " is invalid: " + message);
+            super(409, "the label " + LABEL + " is invalid: " + message);
         }
     }
 

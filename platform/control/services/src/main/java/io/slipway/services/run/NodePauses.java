@@ -1,6 +1,7 @@
 package io.slipway.services.run;
 
 import io.slipway.endpoints.SchedulerView;
+import io.slipway.http.HttpError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.services.plan.PlanMachine;
@@ -22,19 +23,11 @@ public final class NodePauses {
         this.events = events;
     }
 
-    /** A node must not be paused now, because others need it. */
-    public static final class NeededException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        NeededException(String node, String reason) {
-            super(node + " must not stop now: " + reason + ". To pause it all the same, use '--force' or force=true");
-        }
-    }
 
     /**
      * Pauses a node or resumes it. Fails with the scheduler's 404 if it does not exist.
      *
-     * @param asks whether a healthy node is asked first whether it may stop; if not, fails with {@link NeededException}
+     * @param asks whether a healthy node is asked first whether it may stop; if not, fails with 409
      * @return whether there was anything to do
      */
     public CompletableFuture<Boolean> pause(ServiceState state, int instance, boolean pause, boolean asks) {
@@ -42,7 +35,10 @@ public final class NodePauses {
         return mayStop(state, instance, asks)
                 .thenCompose(obstacle -> {
                     if (!obstacle.isEmpty()) {
-                        throw new NeededException(name, obstacle);
+                        throw new HttpError(
+                                409,
+                                name + " must not stop now: " + obstacle
+                                        + ". To pause it all the same, use '--force' or force=true");
                     }
                     return scheduler.pause(PathId.absolute(state.app()), instance, pause);
                 })

@@ -3,6 +3,7 @@ package io.slipway.services.run;
 import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.SchedulerView;
+import io.slipway.http.HttpError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
@@ -75,15 +76,6 @@ public final class PlanEngine {
     private volatile UnitHealth health = STANDING_BY;
     private volatile Function<PathId, Instant> teamRemoved = app -> Instant.MIN;
 
-    /** Another plan of the service is active. */
-    public static final class BusyException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        BusyException(PlanRun active) {
-            super("the plan '" + active.plan() + "' of " + active.app() + " is active since " + active.startedAt()
-                    + ", and only one runs at a time: wait until it is complete, or stop it");
-        }
-    }
 
     /**
      * Joins the log, which must not have been started.
@@ -142,8 +134,7 @@ public final class PlanEngine {
     }
 
     /**
-     * Starts a plan. Fails with a {@link BusyException}, a {@link Planner.RefusedException}, or a {@link
-     * ServiceSpec.InvalidException}.
+     * Starts a plan. Fails with an {@link HttpError} if another is active, or it cannot start.
      *
      * @param parameters the user's values
      */
@@ -219,7 +210,10 @@ public final class PlanEngine {
     }
 
     private static void refuse(PlanRun active) {
-        throw new BusyException(active);
+        throw new HttpError(
+                    409,
+                    "the plan '" + active.plan() + "' of " + active.app() + " is active since " + active.startedAt()
+                            + ", and only one runs at a time: wait until it is complete, or stop it");
     }
 
     private PlanView started(PlanRun run) {
@@ -229,7 +223,7 @@ public final class PlanEngine {
     }
 
     /**
-     * Changes a run on behalf of an operator. Fails with {@link PlanChange.NotFoundException} or {@link BusyException}.
+     * Changes a run on behalf of an operator. Fails with {@link PlanChange.NotFoundException} or an {@link HttpError}.
      *
      * @return whether there was anything to change
      */

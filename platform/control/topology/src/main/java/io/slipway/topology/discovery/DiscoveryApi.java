@@ -19,7 +19,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.MasterView;
-import io.slipway.membership.RetryResponses;
+import io.slipway.http.RetryResponses;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.agent.AgentInfo;

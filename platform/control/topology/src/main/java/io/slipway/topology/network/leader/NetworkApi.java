@@ -1,10 +1,13 @@
 package io.slipway.topology.network.leader;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.RetryResponses;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
@@ -24,7 +27,6 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
-import io.slipway.runtime.loop.Failures;
 import io.slipway.topology.network.plan.Cidr;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.NetworkSettings;
@@ -36,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -180,7 +181,13 @@ public final class NetworkApi {
             network.tick();
             upkeep.tick();
         });
-        return Started.serving(ROUTES.router(api)).withHealth(upkeep::health).withClose(() -> {
+        Router router = ROUTES.router(api)
+                .onFailure(IllegalArgumentException.class, HttpError.as(400))
+                .onFailure(
+                        FormatLevelException.class, e -> HttpResponse.error(409, e.code(), String.valueOf(e.getMessage())))
+                .onFailure(NotLeadingException.class, RetryResponses::unavailable)
+                .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
+        return Started.serving(router).withHealth(upkeep::health).withClose(() -> {
             timer.cancel();
             network.withdraw();
             api.worker.shutdownNow();
@@ -277,22 +284,7 @@ public final class NetworkApi {
     private static CompletionStage<HttpResponse> answer(Executor threads, Supplier<?> work) {
         return CompletableFuture.completedFuture(work)
                 .thenApplyAsync(Supplier::get, threads)
-                .<HttpResponse>thenApply(value -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(value)))
-                .exceptionally(NetworkApi::failure);
+                .thenApply(value -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(value)));
     }
 
-    private static HttpResponse failure(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof ApiError error) {
-            return HttpResponse.message(error.status(), message);
-        } else if (cause instanceof IllegalArgumentException || cause instanceof FormatLevelException) {
-            return HttpResponse.message(cause instanceof FormatLevelException ? 409 : 400, message);
-        } else if (cause instanceof NotLeadingException || cause instanceof RejectedExecutionException) {
-            HttpResponse.Full busy =
-                    HttpResponse.message(503, "this master does not lead, or has too many such requests; try again");
-            return busy.withHeaders(busy.headers().with("Retry-After", "1"));
-        }
-        throw new CompletionException(cause);
-    }
 }
