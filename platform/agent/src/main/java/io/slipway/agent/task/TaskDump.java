@@ -8,6 +8,7 @@ import io.slipway.agent.volume.NamedMounts;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.BackupCalls;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -198,6 +199,6 @@ final class TaskDump {
         List<String> parts = new ArrayList<>();
         unloaded.forEach((folder, paths) ->
                 parts.add("the volume " + volumes().get(folder) + " has only " + String.join(", ", paths)));
-        perform.accept(machine.held(BackupCalls.WAITS_FOR_DUMP + String.join(", and ", parts) + "; " + state));
+        perform.accept(machine.held(FixedWording.DUMP_NOT_LOADED.with(String.join(", and ", parts) + "; " + state)));
     }
 }

@@ -1,6 +1,9 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.runtime.codes.ErrorCode;
+import io.slipway.runtime.codes.FixedWording;
+import io.slipway.runtime.codes.RefusedField;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,41 @@ public final class ClientException extends RuntimeException {
     /** The kind of failure. */
     public Code code() {
         return code;
+    }
+
+    /**
+     * The stable code of the error, such as {@code not-found}: that in the body, or else the one that fits its status
+     * and its fields. Never empty.
+     */
+    public String errorCode() {
+        ErrorCode known = switch (code) {
+            case UNREACHABLE -> ErrorCode.UNREACHABLE;
+            case TIMED_OUT -> ErrorCode.TIMED_OUT;
+            case MALFORMED -> ErrorCode.MALFORMED_RESPONSE;
+            case REFUSED -> {
+                Json marathon = body.at("data", "marathonError");
+                Json fields = marathon.isMissing() ? body : marathon;
+                yield FixedWording.error(status, String.valueOf(getMessage()))
+                        .orElse(ErrorCode.of(status, name -> fields.get(name).isArray()));
+            }
+        };
+        String own = body.get("code").text("");
+        return own.matches("[a-zA-Z][\\w-]*") ? own : known.text();
+    }
+
+    /** Whether its {@link #errorCode} is this one. */
+    public boolean is(ErrorCode wanted) {
+        return errorCode().equals(wanted.text());
+    }
+
+    /** The fields that a policy has refused; empty for other errors. */
+    public List<RefusedField> refusedFields() {
+        return body.get("refused").isMissing()
+                ? FixedWording.refusedFields(String.valueOf(getMessage()))
+                : body.get("refused").items().stream()
+                        .map(one -> new RefusedField(
+                                one.get("id").text(""), one.get("field").text(""), one.get("wish").text("")))
+                        .toList();
     }
 
     /** The HTTP status; 0 if there was no response. */

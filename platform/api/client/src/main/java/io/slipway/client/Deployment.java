@@ -38,6 +38,11 @@ public record Deployment(Json json) {
         return json.get("reasonsInWords").texts();
     }
 
+    /** The {@link #reasons} with their codes. */
+    public List<Wait> waitReasons() {
+        return Wait.in(json, reasons());
+    }
+
     /** Whether it waits for a task that has not passed its readiness check. */
     public boolean awaitsReadiness() {
         return json.get("currentActions").items().stream()

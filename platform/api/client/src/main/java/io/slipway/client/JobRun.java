@@ -33,6 +33,11 @@ public record JobRun(Json json) {
         return json.get("completedAt").text("");
     }
 
+    /** Why it has not been launched yet; empty if it has, or if the masters are of release 0.3.0 or earlier. */
+    public List<Wait> waitReasons() {
+        return Wait.in(json, List.of());
+    }
+
     /** Why it waits, failed or was skipped; may be empty. */
     public String reason() {
         String own = json.get("reason").text("");

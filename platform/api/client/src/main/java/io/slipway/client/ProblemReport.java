@@ -41,6 +41,11 @@ public record ProblemReport(Json json) {
             return json.get("kind").text("");
         }
 
+        /** What is behind it, such as {@code crash-loop}; its kind if that has only one cause. */
+        public String code() {
+            return json.get("code").text(kind());
+        }
+
         /** The app, job, node or other thing that has it. */
         public String subject() {
             return json.get("subject").text("");

@@ -49,6 +49,11 @@ public record QueueEntry(Json json) {
         return json.get("reasonsInWords").texts();
     }
 
+    /** The {@link #reasons} with their codes. */
+    public List<Wait> waitReasons() {
+        return Wait.in(json, reasons());
+    }
+
     /**
      * A reason, and how often it applied.
      *

@@ -1,6 +1,8 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.runtime.codes.FixedWording;
+import io.slipway.runtime.codes.Warning;
 import java.util.List;
 
 /**
@@ -33,5 +35,35 @@ public record ReleasePlan(Json json) {
     /** Tags that could not be resolved, and hosts that may not lead to their apps. */
     public List<String> warnings() {
         return json.get("warnings").texts();
+    }
+
+    /**
+     * A warning with its stable code.
+     *
+     * @param app the app or pod that it is about; may be empty
+     * @param subject the host, dependency or field, if its code has one
+     */
+    public record CodedWarning(String code, String message, String app, String subject) {
+        /** Reads a warning of masters of release 0.3.0 or earlier. */
+        public static CodedWarning ofOlderMasters(String message) {
+            Warning read = FixedWording.warning(message);
+            return new CodedWarning(read.code().text(), message, read.app(), read.subject());
+        }
+    }
+
+    /**
+     * The warnings about the definitions, which the client's listener gets too, and then the {@link #warnings}. Masters
+     * of release 0.3.0 or earlier only have the latter here.
+     */
+    public List<CodedWarning> codedWarnings() {
+        return json.get("codedWarnings").isMissing()
+                ? warnings().stream().map(CodedWarning::ofOlderMasters).toList()
+                : json.get("codedWarnings").items().stream()
+                        .map(one -> new CodedWarning(
+                                one.get("code").text(""),
+                                one.get("message").text(""),
+                                one.get("app").text(""),
+                                one.get("subject").text("")))
+                        .toList();
     }
 }

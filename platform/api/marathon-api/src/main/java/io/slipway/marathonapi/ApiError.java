@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.JsonCodec;
 import io.slipway.runtime.codes.CodedFailure;
 import io.slipway.runtime.codes.ErrorCode;
+import io.slipway.runtime.codes.RefusedField;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -132,14 +133,6 @@ public class ApiError extends RuntimeException implements CodedFailure {
         return new ApiError(403, message, body);
     }
 
-    /**
-     * A field that asks for a power that the policy refuses.
-     *
-     * @param id of the app, pod or job
-     * @param field such as {@code container.volumes[0].hostPath}
-     * @param wish the power, in words
-     */
-    public record RefusedField(String id, String field, String wish) {}
 
     /** 403: the maximum number of deployments is running. */
     public static ApiError tooManyDeployments(int limit) {

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param steps all steps in order
  * @param currentActions the actions of the current step
  * @param currentStep number of the current step, starting with 1
- * @param reasonsInWords readable reasons why it waits; an extension of Slipway
+ * @param waitReasons the reasons why it waits; an extension of Slipway
  */
 public record DeploymentInfo(
         String id,
@@ -22,13 +23,18 @@ public record DeploymentInfo(
         List<Step> steps,
         List<Action> currentActions,
         int currentStep,
-        List<String> reasonsInWords) {
+        List<WaitReason> waitReasons) {
     /** Copies the collections. */
     public DeploymentInfo {
         affectedApps = java.util.Collections.unmodifiableSortedSet(new java.util.TreeSet<>(affectedApps));
         steps = List.copyOf(steps);
         currentActions = List.copyOf(currentActions);
-        reasonsInWords = List.copyOf(reasonsInWords);
+        waitReasons = List.copyOf(waitReasons);
+    }
+
+    /** The sentences of its reasons. */
+    public List<String> reasonsInWords() {
+        return WaitReason.messages(waitReasons);
     }
 
     /** The number of steps. */

@@ -36,6 +36,7 @@ public final class DeploymentJson {
         });
         json.put("currentStep", deployment.currentStep()).put("totalSteps", deployment.totalSteps());
         json.set("reasonsInWords", AppJson.texts(deployment.reasonsInWords()));
+        json.set("waitReasons", QueueJson.reasons(deployment.waitReasons()));
         return json;
     }
 

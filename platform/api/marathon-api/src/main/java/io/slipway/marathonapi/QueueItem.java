@@ -1,5 +1,8 @@
 package io.slipway.marathonapi;
 
+import io.slipway.resources.Resources;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when it was added to the queue
  * @param summary results of the offers so far
  * @param lastUnusedOffers the last unsuitable offers
- * @param reasonsInWords readable reasons; an extension of Slipway
+ * @param waitReasons the reasons; an extension of Slipway
  */
 public record QueueItem(
         RunSpec app,
@@ -25,11 +28,16 @@ public record QueueItem(
         Instant since,
         OffersSummary summary,
         List<UnusedOffer> lastUnusedOffers,
-        List<String> reasonsInWords) {
+        List<WaitReason> waitReasons) {
     /** Copies the lists. */
     public QueueItem {
         lastUnusedOffers = List.copyOf(lastUnusedOffers);
-        reasonsInWords = List.copyOf(reasonsInWords);
+        waitReasons = List.copyOf(waitReasons);
+    }
+
+    /** The sentences of its reasons. */
+    public List<String> reasonsInWords() {
+        return WaitReason.messages(waitReasons);
     }
 
     /**
@@ -76,7 +84,24 @@ public record QueueItem(
         InsufficientDisk,
         InsufficientGpus,
         InsufficientPorts,
-        DeclinedScarceResources
+        DeclinedScarceResources;
+
+        /** Its code among the reasons for waiting. Without a role, only the guarantees of others are a quota. */
+        public WaitCode code(String role) {
+            return switch (this) {
+                case UnfulfilledRole -> WaitCode.ROLE;
+                case UnfulfilledConstraint -> WaitCode.CONSTRAINT;
+                case NoCorrespondingReservationFound -> WaitCode.RESERVATION;
+                case AgentMaintenance -> WaitCode.AGENT_CLOSED;
+                case InsufficientQuota -> role.equals(Resources.UNRESERVED) ? WaitCode.OFFERS_WITHHELD : WaitCode.QUOTA;
+                case InsufficientCpus -> WaitCode.CPUS;
+                case InsufficientMemory -> WaitCode.MEMORY;
+                case InsufficientDisk -> WaitCode.DISK;
+                case InsufficientGpus -> WaitCode.GPUS;
+                case InsufficientPorts -> WaitCode.PORTS;
+                case DeclinedScarceResources -> WaitCode.SCARCE_RESOURCES;
+            };
+        }
     }
 
     /**

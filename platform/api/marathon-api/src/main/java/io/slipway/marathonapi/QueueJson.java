@@ -2,6 +2,7 @@ package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.runtime.codes.WaitReason;
 import java.util.List;
 
 /** Writes the launch queue as JSON. */
@@ -31,7 +32,15 @@ public final class QueueJson {
         json.set(item.app() instanceof PodDefinition ? "pod" : "app", RunSpecJson.write(item.app()));
         json.put("role", item.app().role());
         json.set("reasonsInWords", AppJson.texts(item.reasonsInWords()));
+        json.set("waitReasons", reasons(item.waitReasons()));
         return json;
+    }
+
+    /** Writes reasons for waiting with their codes. */
+    public static JsonNode reasons(List<WaitReason> reasons) {
+        return AppJson.array(reasons.stream()
+                .map(one -> AppJson.object().put("code", one.code().text()).put("message", one.message()))
+                .toList());
     }
 
     private static ObjectNode summary(QueueItem.OffersSummary summary) {

@@ -9,6 +9,8 @@ import io.slipway.marathonapi.QueueItem.OffersSummary;
 import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.QueueItem.Rejects;
 import io.slipway.marathonapi.QueueItem.UnusedOffer;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -137,7 +139,7 @@ class TaskJsonTest {
                                 Action.of(ActionType.RestartApplication, APP, false)))),
                 List.of(new Action(ActionType.RestartApplication, APP, false, List.of(ready, unknown))),
                 2,
-                List.of("waits"));
+                List.of(new WaitReason(WaitCode.NO_OFFERS, "waits")));
 
         assertThat(text(DeploymentJson.write(deployment)))
                 .isEqualTo("{'id':'d','version':'T1','affectedApps':['/a'],'affectedPods':['/p'],'steps':["
@@ -146,12 +148,12 @@ class TaskJsonTest {
                         + "'action':'RestartApplication','app':'/a','readinessCheckResults':[{'name':'check',"
                         + "'taskId':'t','ready':true,'lastResponse':{'status':200,'contentType':'text/plain',"
                         + "'body':'ok'}},{'name':'check','taskId':'u','ready':false}]}],'currentStep':2,"
-                        + "'totalSteps':2,'reasonsInWords':['waits']}");
+                        + "'totalSteps':2,'reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
     }
 
     private static QueueItem queued(RunSpec spec, Duration timeLeft, OffersSummary summary) {
         UnusedOffer unused = new UnusedOffer("o", "s", "h", List.of(RejectReason.InsufficientCpus), T2, List.of());
-        return new QueueItem(spec, 2, timeLeft, false, T1, summary, List.of(unused), List.of("waits"));
+        return new QueueItem(spec, 2, timeLeft, false, T1, summary, List.of(unused), List.of(new WaitReason(WaitCode.NO_OFFERS, "waits")));
     }
 
     @Test
@@ -172,7 +174,7 @@ class TaskJsonTest {
                         + "'reason':'InsufficientCpus','declined':1,'processed':2}],'rejectSummaryLaunchAttempt':[{"
                         + "'reason':'UnfulfilledRole','declined':3,'processed':4}]},'lastUnusedOffers':[{'offer':{"
                         + "'id':'o','hostname':'h','agentId':'s'},'reason':['InsufficientCpus'],'timestamp':'T2'}],"
-                        + "'app':" + text(AppJson.write(app)) + ",'role':'r','reasonsInWords':['waits']}");
+                        + "'app':" + text(AppJson.write(app)) + ",'role':'r','reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
     }
 
     @Test
@@ -184,6 +186,6 @@ class TaskJsonTest {
                 .isEqualTo("{'count':2,'delay':{'timeLeftSeconds':1,'overdue':false},'since':'T1',"
                         + "'processedOffersSummary':{'processedOffersCount':0,'unusedOffersCount':0,"
                         + "'rejectSummaryLastOffers':[],'rejectSummaryLaunchAttempt':[]},'pod':"
-                        + text(PodJson.write(pod)) + ",'role':'*','reasonsInWords':['waits']}");
+                        + text(PodJson.write(pod)) + ",'role':'*','reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
     }
 }

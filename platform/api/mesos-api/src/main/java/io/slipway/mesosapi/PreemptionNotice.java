@@ -12,8 +12,6 @@ import java.util.Optional;
  * @param deadline when the master kills it
  */
 public record PreemptionNotice(String message, Instant deadline) {
-    /** How each message begins. */
-    public static final String PREFIX = "Preempted for ";
 
     private static final String DEADLINE_LABEL = "SLIPWAY_PREEMPTION_DEADLINE";
 

@@ -30,9 +30,12 @@ public interface SchedulerGateway {
      * Why a subscribed framework gets no offers, or too few, at present: by role, as messages such as {@code 3 agents
      * are offered to framework hoard, for 49 s}. Contains only restricted roles. At most one second old.
      */
-    default Map<String, String> waitReasons(FrameworkId framework) {
+    default Map<String, Withheld> waitReasons(FrameworkId framework) {
         return Map.of();
     }
+
+    /** @param byLimit whether the role has reached a limit of its own quota */
+    record Withheld(String message, boolean byLimit) {}
 
     /**
      * The agents that are not offered to any framework at present, and why, such as {@code agent node-2 is draining by

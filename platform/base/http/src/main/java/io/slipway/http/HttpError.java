@@ -32,6 +32,11 @@ public class HttpError extends RuntimeException {
         return HttpResponse.error(status, code, String.valueOf(getMessage()));
     }
 
+    /** Whether a response of this process is an error with this code. */
+    public static boolean is(HttpResponse response, ErrorCode code) {
+        return response instanceof HttpResponse.Full full && full.text().endsWith(",\"code\":\"" + code.text() + "\"}");
+    }
+
     /** The response to a body that its reader has refused. */
     public static HttpResponse invalidBody(RuntimeException cause) {
         return HttpResponse.message(400, "the body is not valid: " + cause.getMessage());

@@ -19,6 +19,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -191,6 +193,15 @@ public final class NetworkTransport implements HttpTransport {
         }
         String text = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return new IOException(what + ": the connection was lost before the end of the response: " + text, cause);
+    }
+
+    /** Whether a request has failed because one side has refused the certificate of the other. */
+    public static boolean isAboutCertificate(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(10)
+                .anyMatch(cause -> cause instanceof CertificateException
+                        || (cause instanceof SSLException
+                                && String.valueOf(cause.getMessage()).contains("certificate")));
     }
 
     /** Why a certificate is not trusted, or else the root cause. */

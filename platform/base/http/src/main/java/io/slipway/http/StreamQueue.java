@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * called without the lock.
  */
 public final class StreamQueue implements HttpResponse.StreamSink {
-    /** The start of the failure of a stream whose client has left. */
-    public static final String WRITE_FAILED = "write failed: ";
 
     private static final int WRITE_MAX_BYTES = 64 * 1024;
 
@@ -205,7 +203,7 @@ public final class StreamQueue implements HttpResponse.StreamSink {
             writing = false;
             if (problem != null && failure.isEmpty()) {
                 closing = true;
-                failure = WRITE_FAILED + problem;
+                failure = "write failed: " + problem;
                 queue.clear();
             }
         }

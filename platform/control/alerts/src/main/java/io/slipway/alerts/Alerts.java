@@ -159,7 +159,7 @@ public final class Alerts {
     private void tick() {
         Instant now = context.clock().now();
         write(core.expire(now));
-        Optional<ProblemList> list = problems.get();
+        Optional<ProblemList> list = problems.get().map(ProblemList::stored);
         if (list.isPresent()
                 && !list.get().at().equals(observed)
                 && !core.outboxes().isEmpty()) {

@@ -130,6 +130,11 @@ public final class Allocator {
         return AgentEntry.unlessClaimed(rules.offerable(agent(agent), holder.role()), holder.framework());
     }
 
+    /** Whether the quota that a role counts against has limits. */
+    public boolean hasLimits(String role) {
+        return quotas.hasLimits(role);
+    }
+
     /** Why quotas allow a role no further offers, as messages; empty if they do. */
     public List<String> quotaReasons(String role) {
         return quotas.isClosed(role) ? List.of(quotas.why(role)) : List.of();

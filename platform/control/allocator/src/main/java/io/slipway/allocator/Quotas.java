@@ -358,6 +358,11 @@ final class Quotas {
         return roles;
     }
 
+    boolean hasLimits(String role) {
+        Entry own = byRole.get(Quota.owner(role));
+        return own != null && !own.quota.limits().isEmpty();
+    }
+
     /** Why a role is not offered all that is free, as a message. */
     String why(String role) {
         Entry own = byRole.get(Quota.owner(role));

@@ -12,6 +12,7 @@ import io.slipway.http.ResponseReader;
 import io.slipway.master.http.MasterAccess;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.runtime.codes.ErrorCode;
 import io.slipway.runtime.loop.Failures;
 import java.net.URI;
 import java.util.Optional;
@@ -87,8 +88,11 @@ public final class RemoteAgents implements AgentRoutes {
                         transport,
                         request.withHeaders(
                                 token.map(secret -> secret.addTo(headers)).orElse(headers)))
-                .exceptionally(failure -> HttpResponse.message(
+                .exceptionally(failure -> HttpResponse.error(
                         502,
+                        NetworkTransport.isAboutCertificate(failure)
+                                ? ErrorCode.CERTIFICATE_REFUSED
+                                : ErrorCode.BAD_GATEWAY,
                         "the agent at " + address
                                 + (Failures.cause(failure) instanceof ResponseReader.TooLongException
                                         ? " must be asked directly: "

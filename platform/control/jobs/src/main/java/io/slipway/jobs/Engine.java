@@ -34,6 +34,8 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.RestoreWait;
 import io.slipway.runtime.health.UnitHealth;
@@ -161,38 +163,50 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
                 });
     }
 
-    /** Why a run has not been launched yet. Any thread. */
+    /** The sentence of {@link #waitsFor}; may be empty. */
     String waitReason(Run run) {
+        return waitsFor(run).map(WaitReason::message).orElse("");
+    }
+
+    /** Why a run has not been launched yet. Any thread. */
+    Optional<WaitReason> waitsFor(Run run) {
         if (run.isWaiting()) {
-            return "waits for other runs of the job to end";
+            return Optional.of(new WaitReason(WaitCode.OTHER_RUNS, "waits for other runs of the job to end"));
         }
         if (!run.needsTask()) {
-            return "";
+            return Optional.empty();
         }
         if (!masterProblem.isEmpty()) {
-            return masterProblem;
+            return Optional.of(new WaitReason(WaitCode.MASTER, masterProblem));
         }
         Instant ready = run.readyAt();
         if (ready != null
                 && ready.isAfter(context.clock().now())
                 && !run.attempts().isEmpty()) {
             Attempt last = run.attempts().get(run.attempts().size() - 1);
-            return last.message() + "; it is started again at " + ready.truncatedTo(ChronoUnit.SECONDS);
+            return Optional.of(new WaitReason(
+                    WaitCode.BACK_OFF,
+                    last.message() + "; it is started again at " + ready.truncatedTo(ChronoUnit.SECONDS)));
         }
-        FrameworkId id = core.state().frameworkId();
-        String restricted =
-                id == null ? null : role(run).map(gateway.waitReasons(id)::get).orElse(null);
-        Launches.Misfit misfit = waitReasons.get(run.job());
-        String offers = misfit == null
-                ? Objects.requireNonNullElse(
-                        restricted,
-                        borrows(run) ? "waits for an agent with idle CPUs and memory to lend" : "waits for an offer")
-                : misfit.sentence(gateway.headroom().orElse(Headroom.NONE));
+        WaitReason offers = lackOfOffers(run);
         return Optional.ofNullable(core.state().jobs().get(run.job()))
                 .map(entry -> priorities.reasons().get(entry.job().path().toString()))
-                .map(preemption -> preemption + "; " + offers)
-                .or(() -> volumes.obstacle(run))
-                .orElse(offers);
+                .map(preemption -> offers.withMessage(preemption + "; " + offers.message()))
+                .or(() -> volumes.obstacle(run).map(why -> new WaitReason(WaitCode.VOLUME, why)))
+                .or(() -> Optional.of(offers));
+    }
+
+    private WaitReason lackOfOffers(Run run) {
+        Launches.Misfit misfit = waitReasons.get(run.job());
+        if (misfit != null) {
+            return misfit.reason(gateway.headroom().orElse(Headroom.NONE));
+        }
+        return Optional.ofNullable(core.state().frameworkId())
+                .flatMap(id -> role(run).map(gateway.waitReasons(id)::get))
+                .map(why -> new WaitReason(why.byLimit() ? WaitCode.QUOTA : WaitCode.OFFERS_WITHHELD, why.message()))
+                .orElse(new WaitReason(
+                        WaitCode.NO_OFFERS,
+                        borrows(run) ? "waits for an agent with idle CPUs and memory to lend" : "waits for an offer"));
     }
 
     /** Its id at the master. Any thread. */

@@ -11,6 +11,7 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
+import io.slipway.runtime.codes.WaitReason;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
 import java.time.Instant;
@@ -71,6 +72,11 @@ public final class Jobs implements AutoCloseable {
     /** Why a run has not been launched yet; empty if it has, or if the reason is not known. */
     public String waitReason(Run run) {
         return engine.waitReason(run);
+    }
+
+    /** The same with its code. */
+    public Optional<WaitReason> waitsFor(Run run) {
+        return engine.waitsFor(run);
     }
 
     /** The path of a task's sandbox on its agent; empty before the first subscription at the master. */

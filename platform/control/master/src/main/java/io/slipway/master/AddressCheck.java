@@ -109,7 +109,7 @@ public final class AddressCheck {
             if (!equals(checks.get(address))) {
                 return;
             }
-            String problem = ClusterHealth.WRONG_ADDRESS + address + ", and connects from " + from
+            String problem = "does not answer at its address " + address + ", and connects from " + from
                     + "; correct its setting 'hostname', or let the masters reach that port";
             var unused = master.setAddressProblem(agent, reached ? Optional.empty() : Optional.of(problem))
                     .whenComplete((connected, failure) -> {

@@ -25,6 +25,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentGateway;
@@ -34,6 +35,7 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.health.UnitHealth;
@@ -102,7 +104,7 @@ public final class Master implements MasterAccess, AutoCloseable {
     private volatile List<String> publicHosts = List.of();
     private volatile long tickedNanos;
     private volatile String failure = "";
-    private volatile Map<FrameworkId, Map<String, String>> waitReasons = Map.of();
+    private volatile Map<FrameworkId, Map<String, Withheld>> waitReasons = Map.of();
     private volatile Optional<Map<AgentId, String>> agentsNotOffered = Optional.empty();
     private volatile Headroom headroom = Headroom.NONE;
 
@@ -212,7 +214,8 @@ public final class Master implements MasterAccess, AutoCloseable {
         }
         String heldBack = gauges.heldBack();
         if (heldBack != null) {
-            return UNIT.unwell("unresponsive agents are not marked as unreachable: " + heldBack);
+            UnitHealth unit = UNIT.unwell("unresponsive agents are not marked as unreachable: " + heldBack);
+            return unit.withProblems(List.of(unit.asProblem().with(ProblemCode.AGENTS_UNRESPONSIVE)));
         }
         Gauges.Numbers numbers = gauges.numbers();
         return UNIT.well(
@@ -559,7 +562,7 @@ public final class Master implements MasterAccess, AutoCloseable {
         }
 
         @Override
-        public Map<String, String> waitReasons(FrameworkId framework) {
+        public Map<String, Withheld> waitReasons(FrameworkId framework) {
             return waitReasons.getOrDefault(framework, Map.of());
         }
 

@@ -12,6 +12,7 @@ import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.master.view.Roster;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
@@ -233,7 +234,7 @@ final class MasterCore {
     }
 
     /** Why frameworks get no offers, by role. */
-    Map<FrameworkId, Map<String, String>> waitReasons(Moment moment) {
+    Map<FrameworkId, Map<String, Withheld>> waitReasons(Moment moment) {
         return WaitReasons.of(state, moment);
     }
 

@@ -20,6 +20,7 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
+import io.slipway.runtime.codes.FixedWording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -213,7 +214,7 @@ final class PreemptibleTasks {
     /** Gives notice to a victim's framework, unless it is leaving anyway. */
     void preempt(Agent agent, Victim victim, Demand waiting, Moment moment) {
         Framework framework = Objects.requireNonNull(state.frameworks.find(victim.framework()));
-        String message = PreemptionNotice.PREFIX + waiting.workload() + " (priority " + waiting.priority()
+        String message = FixedWording.PREEMPTED.with(waiting.workload()) + " (priority " + waiting.priority()
                 + "); this task has priority " + victim.priority();
         for (TaskId id : victim.tasks()) {
             Entry entry = Objects.requireNonNull(find(agent.id(), victim.framework(), id));

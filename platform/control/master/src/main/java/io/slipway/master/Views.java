@@ -154,6 +154,7 @@ final class Views {
                 agent.registeredAt(),
                 agent.reregisteredAt(),
                 offering.whyNotOffered(agent),
+                state.addressProblems.containsKey(Agent.address(agent.info())),
                 state.deactivations.get(agent.id()),
                 drainWaits,
                 total(used.get(agent.id())),

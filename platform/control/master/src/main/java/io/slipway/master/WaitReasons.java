@@ -5,6 +5,7 @@ import io.slipway.allocator.Quota;
 import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.offers.OpenOffer;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.resources.Resources;
@@ -46,12 +47,12 @@ final class WaitReasons {
     }
 
     /** The reasons by framework and role; empty if nothing prevents offers. */
-    static Map<FrameworkId, Map<String, String>> of(State state, Moment moment) {
+    static Map<FrameworkId, Map<String, Withheld>> of(State state, Moment moment) {
         WaitReasons reasons = new WaitReasons(state, moment);
         reasons.collect();
-        Map<FrameworkId, Map<String, String>> all = new HashMap<>();
+        Map<FrameworkId, Map<String, Withheld>> all = new HashMap<>();
         for (Framework framework : state.frameworks.all()) {
-            Map<String, String> own = framework.isConnected() ? reasons.of(framework) : Map.of();
+            Map<String, Withheld> own = framework.isConnected() ? reasons.of(framework) : Map.of();
             if (!own.isEmpty()) {
                 all.put(framework.id(), own);
             }
@@ -73,8 +74,8 @@ final class WaitReasons {
         }
     }
 
-    private Map<String, String> of(Framework framework) {
-        Map<String, String> reasons = new TreeMap<>();
+    private Map<String, Withheld> of(Framework framework) {
+        Map<String, Withheld> reasons = new TreeMap<>();
         for (String role : framework.info().roles()) {
             if (!framework.suppressed().contains(role)) {
                 // For a moment, widened offers look as if they used up quotas.
@@ -88,6 +89,7 @@ final class WaitReasons {
                                                 || Quota.owner(offer.role()).equals(Quota.owner(role)))
                                 ? List.of()
                                 : state.allocator.quotaReasons(role));
+                boolean byLimit = !texts.isEmpty() && state.allocator.hasLimits(role);
                 texts.addAll(
                         state.allocator.loanReasons(new Holder(framework.id().value(), role)));
                 texts.addAll(heldByOthers(framework.id(), role));
@@ -95,7 +97,7 @@ final class WaitReasons {
                         .keptFrom(new Holder(framework.id().value(), role))
                         .forEach((agent, by) -> texts.add(describeHeldBack(agent, by)));
                 if (!texts.isEmpty()) {
-                    reasons.put(role, String.join("; ", texts));
+                    reasons.put(role, new Withheld(String.join("; ", texts), byLimit));
                 }
             }
         }

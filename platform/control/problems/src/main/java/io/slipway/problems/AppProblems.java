@@ -4,7 +4,8 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.HealthReport;
-import io.slipway.mesosapi.agent.BackupCalls;
+import io.slipway.runtime.codes.FixedWording;
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.health.Problem;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.PodTask;
@@ -107,7 +108,7 @@ record AppProblems(
                         ? recovering(app)
                         : Optional.of(after(
                                 OUTAGE,
-                                problem(app, (down ? "" : "still, ") + outage, "show")
+                                problem(app, ProblemCode.ROUTE_DOWN, (down ? "" : "still, ") + outage, "show")
                                         .criticalIf(true))))
                 .map(found -> excusable ? excused(found, app, around) : found)
                 .map(found -> down && around.reached() && app.count(InstanceState.UNREACHABLE) > 0
@@ -158,6 +159,7 @@ record AppProblems(
                         UNHEALTHY,
                         problem(
                                 app,
+                                ProblemCode.DEPENDENCY_MISSING,
                                 "it waits for " + id
                                         + ", which does not exist; install that, or name another app in its options",
                                 "show")));
@@ -170,7 +172,7 @@ record AppProblems(
             boolean serves = app.in(InstanceState.READY).stream().anyMatch(one -> loop.spares(one, now));
             return after(
                             Duration.ZERO,
-                            problem(app, loop.describe(), "log")
+                            problem(app, ProblemCode.CRASH_LOOP, loop.describe(), "log")
                                     .criticalIf(!serves)
                                     .withSince(loop.since()))
                     .on(loop.onlyNode().stream().toList());
@@ -183,7 +185,7 @@ record AppProblems(
                     + waitReason.apply(app.spec().id());
             return after(
                     now.isBefore(leadingSince.plus(WAITING)) ? WAITING : Duration.ZERO,
-                    problem(app, why, "show").withSince(since));
+                    problem(app, ProblemCode.CANNOT_START, why, "show").withSince(since));
         });
     }
 
@@ -195,16 +197,16 @@ record AppProblems(
                                 one.placed().tasks().stream().map(PodTask::message),
                                 Stream.of(one.placed().message()))
                         .filter(any -> one.condition().isLaunching()))
-                .filter(message -> message.startsWith(BackupCalls.WAITS_FOR_DUMP))
+                .filter(FixedWording.DUMP_NOT_LOADED::begins)
                 .max(Comparator.comparingInt(String::length)) // that of a failure, rather than of those that wait
-                .map(message -> after(UNHEALTHY, problem(app, message, "show")));
+                .map(message -> after(UNHEALTHY, problem(app, ProblemCode.DUMP_NOT_LOADED, message, "show")));
     }
 
     /** An unreachable instance that was replaced is only a problem of its node. */
     private static Optional<Finding> broken(AppState app) {
         return Stream.concat(
                         app.in(InstanceState.UNHEALTHY).stream()
-                                .map(one -> after(UNHEALTHY, problem(app, failedCheck(one), "show"))),
+                                .map(one -> after(UNHEALTHY, problem(app, ProblemCode.HEALTH_CHECK_FAILS, failedCheck(one), "show"))),
                         app.in(InstanceState.UNREACHABLE).stream()
                                 .filter(one -> app.lacksInstances())
                                 .map(one -> unreachable(app, one)))
@@ -215,7 +217,7 @@ record AppProblems(
     private static Finding unreachable(AppState app, Instance instance) {
         return after(
                 instance.condition().isUnreachable() ? UNHEALTHY : Duration.ZERO,
-                problem(app, "node " + instance.placed().hostname() + " is unreachable", "show"));
+                problem(app, ProblemCode.NODE_UNREACHABLE, "node " + instance.placed().hostname() + " is unreachable", "show"));
     }
 
     private static String failedCheck(Instance instance) {
@@ -230,18 +232,19 @@ record AppProblems(
                     NOT_READY,
                     problem(
                             app,
+                            ProblemCode.NOT_READY,
                             "an instance is not ready " + STARTING.toMinutes() + " minutes after its start",
                             "show")));
         }
         if (app.count(InstanceState.READY) == 0 && around.updating() && !around.reached()) {
             return Optional.of(after(
                     UPDATING,
-                    problem(app, "it is down during a deployment" + lastFailure(app), "show")
+                    problem(app, ProblemCode.DOWN, "it is down during a deployment" + lastFailure(app), "show")
                             .criticalIf(false)));
         }
         return app.count(InstanceState.READY) == 0
                         && !changing.contains(app.spec().id())
-                ? Optional.of(after(NOT_READY, problem(app, "it is down" + lastFailure(app), "show")))
+                ? Optional.of(after(NOT_READY, problem(app, ProblemCode.DOWN, "it is down" + lastFailure(app), "show")))
                 : Optional.empty();
     }
 
@@ -253,7 +256,7 @@ record AppProblems(
                 .count();
         return stable >= app.expected() && app.count(InstanceState.WAITING) + app.count(InstanceState.STARTING) == 0
                 ? Optional.empty()
-                : Optional.of(problem(app, "it has not recovered yet" + lastFailure(app), "show"))
+                : Optional.of(problem(app, ProblemCode.RECOVERING, "it has not recovered yet" + lastFailure(app), "show"))
                         .filter(open)
                         .map(problem -> after(Duration.ZERO, problem));
     }
@@ -267,13 +270,14 @@ record AppProblems(
     }
 
     /** @param podVerb the command for a pod; that for an app shows both its state and its last errors */
-    private static Problem problem(AppState app, String why, String podVerb) {
+    private static Problem problem(AppState app, ProblemCode code, String why, String podVerb) {
         String id = app.spec().id().toString();
         int ready = app.count(InstanceState.READY);
         String command = app.spec() instanceof PodDefinition ? "pod " + podVerb : "app status";
         return Problem.warning(
                         FAILING, id, ready + " of " + app.wanted() + " ready; " + why, "slipway " + command + " " + id)
                 .criticalIf(ready == 0)
+                .with(code)
                 .withPath(id);
     }
 

@@ -1,7 +1,9 @@
 package io.slipway.problems;
 
 import io.slipway.master.health.NodeHealth;
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.UnitHealth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -67,7 +69,7 @@ final class CauseRules {
             case LostVolumes.ONE -> first(LostVolumes.SEVERAL, any -> true);
             case "autoscale-failing", "service-warning" -> withId(AppProblems.FAILING + ":" + effect.subject());
             case "node-closed" -> ofNode(effect.subject());
-            case NodeProblems.UNHEALTHY -> ofUnit(effect);
+            case UnitHealth.UNHEALTHY -> ofUnit(effect);
             case "bundle-incomplete", SpreadProblems.LOST ->
                 first(effect.kind(), one -> one.severity() == effect.severity());
             case "backup-failed" -> withId("backup-old:backups");
@@ -84,7 +86,7 @@ final class CauseRules {
     }
 
     private Optional<Problem> ofUnit(Problem unit) {
-        if (unit.cause().contains("unresponsive agents")) {
+        if (unit.is(ProblemCode.AGENTS_UNRESPONSIVE)) {
             return first(NodeHealth.DOWN, Problem::isCritical);
         }
         return rank(unit) >= 0 ? ofNode(unit.subject()) : alike(unit);

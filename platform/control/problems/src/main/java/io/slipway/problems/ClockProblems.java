@@ -1,6 +1,7 @@
 package io.slipway.problems;
 
 import io.slipway.master.health.NodeHealth;
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.runtime.time.Clock;
@@ -125,7 +126,7 @@ final class ClockProblems {
     /** A node whose clock is outside the life of the certificates cannot tell its time. */
     private static Finding withHint(Finding found) {
         Problem problem = found.problem();
-        return problem.kind().equals(NodeHealth.DOWN) && problem.cause().contains("certificate")
+        return problem.is(ProblemCode.CERTIFICATE_REFUSED)
                 ? new Finding(
                         problem.withCause(problem.cause() + "; compare its clock with that of the leader"),
                         found.source(),

@@ -3,6 +3,7 @@ package io.slipway.problems;
 import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.health.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +45,7 @@ record JobProblems(Function<Run, String> waitReason, Instant now) {
     private static Optional<Problem> failedRuns(JobEntry job, Instant now) {
 
         List<Run> failed = job.history().failedSinceSuccess(now).stream()
-                .filter(run -> !end(run).reason().equals(Run.STOPPED_ON_REQUEST))
+                .filter(run -> !FixedWording.STOPPED_ON_REQUEST.begins(end(run).reason()))
                 .toList();
         if (failed.isEmpty()) {
             return Optional.empty();

@@ -26,8 +26,6 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
     /** What the leader knows without an answer of the node, and what any leader would report. */
     static final String SOURCE = "nodes";
 
-    static final String UNHEALTHY = "unit-unhealthy";
-
     /** A node that has not answered for so long is down. */
     static final Duration SILENCE = Duration.ofSeconds(20);
 
@@ -37,7 +35,7 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
             SILENCE,
             "sso-failing",
             Duration.ofSeconds(30),
-            UNHEALTHY,
+            UnitHealth.UNHEALTHY,
             Duration.ofSeconds(10),
             "node-closed",
             Duration.ofSeconds(10),
@@ -108,12 +106,7 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
             }
         }
         if (!unit.healthy() && found.stream().noneMatch(problem -> explains(problem, unit))) {
-            found.add(Problem.critical(
-                            UNHEALTHY,
-                            Problem.THIS_NODE,
-                            unit.id() + ": " + unit.output(),
-                            "slipway node log " + node.ip())
-                    .withPart(unit.id()));
+            found.add(unit.asProblem());
         }
         return found;
     }

@@ -42,7 +42,7 @@ final class OpenProblems implements Core<OpenProblems.Change> {
             if (stored == null
                     || stored.problem.severity() != one.problem.severity()
                     || !stored.source.equals(one.source)) {
-                changes.add(one);
+                changes.add(new Open(one.problem.stored(), one.source));
             }
         }
         rest.keySet().forEach(id -> changes.add(new Ended(id)));

@@ -6,6 +6,7 @@ import io.slipway.master.journal.Deactivation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.RestoreWait;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -30,7 +31,7 @@ final class PlannedWork {
 
     /** After a restore, the masters do not know the state of nodes and apps until the agents have reported. */
     private static final Set<String> OF_RESTORES =
-            Set.of(NodeHealth.DOWN, NodeProblems.UNHEALTHY, AppProblems.FAILING, RestoreWait.KIND);
+            Set.of(NodeHealth.DOWN, UnitHealth.UNHEALTHY, AppProblems.FAILING, RestoreWait.KIND);
 
     private final Streaks<AgentId> drains = new Streaks<>();
     private final Streaks<String> kinds = new Streaks<>();

@@ -1,10 +1,11 @@
 package io.slipway.problems;
 
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.health.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,18 +16,22 @@ final class RegistryProblems {
 
     private static final Duration DELAY = Duration.ofSeconds(20);
 
-    /** The agent's message, with the words in which container engines blame the registry or the way to it. */
+    /** The words in which container engines blame the registry or the way to it. */
     private static final Pattern FAILURE = Pattern.compile(
-            "cannot pull (\\S+): .*?(dial tcp[^;\"]*|TLS handshake timeout|Client.Timeout exceeded|x509: [^;\"]*"
-                    + "|context deadline exceeded|toomanyrequests|429 Too Many Requests|no progress for \\d+ s"
-                    + "|500 Internal Server Error|502 Bad Gateway|503 Service Unavailable|504 Gateway Time-?out)");
+            "dial tcp[^;\"]*|TLS handshake timeout|Client.Timeout exceeded|x509: [^;\"]*"
+                    + "|context deadline exceeded|toomanyrequests|429 Too Many Requests"
+                    + "|500 Internal Server Error|502 Bad Gateway|503 Service Unavailable|504 Gateway Time-?out");
 
     private RegistryProblems() {}
 
     private record Pull(Problem app, String image, String failure) {
         static Optional<Pull> of(Problem problem) {
-            Matcher found = FAILURE.matcher(problem.cause());
-            return found.find() ? Optional.of(new Pull(problem, found.group(1), found.group(2))) : Optional.empty();
+            return FixedWording.failedPull(problem.cause()).flatMap(pull -> FAILURE.matcher(pull.cause())
+                    .results()
+                    .map(MatchResult::group)
+                    .findFirst()
+                    .or(pull::stall)
+                    .map(failure -> new Pull(problem, pull.image(), failure)));
         }
 
         String registry() {

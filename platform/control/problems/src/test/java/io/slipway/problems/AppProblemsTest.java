@@ -168,6 +168,7 @@ class AppProblemsTest {
         assertThat(started).hasSize(1);
         assertThat(ended).isEmpty();
         assertThat(listed().cause()).endsWith("keep failing, last on host: exit 3");
+        assertThat(listed().code()).contains("crash-loop");
         assertThat(listed().since()).isEqualTo(START.plusSeconds(lifeSeconds));
         assertThat(listed().next()).isEqualTo("slipway app status /shop/cart");
 
@@ -226,6 +227,7 @@ class AppProblemsTest {
         assertThat(listed().isCritical()).isFalse();
         pass(30, other, instance(Condition.SCHEDULED));
         assertThat(listed().cause()).endsWith("1 cannot start: no room");
+        assertThat(listed().code()).contains("cannot-start");
         pass(60, other, instance(Condition.STAGING));
         assertThat(ended).isEmpty();
         pass(11, other, lost, instance(Condition.RUNNING));

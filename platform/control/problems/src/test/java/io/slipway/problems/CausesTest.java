@@ -2,6 +2,7 @@ package io.slipway.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.health.Problem;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +58,16 @@ class CausesTest {
     }
 
     @Test
+    void aMasterThatKeepsSilentAgentsFollowsFromThem() {
+        Finding down = finding("node-down", "n", "");
+        Finding unit = finding("unit-unhealthy", "m", "in any words");
+
+        assertThat(listed(0, down, unit)).isEmpty();
+        assertThat(listed(1, down, unit.with(unit.problem().with(ProblemCode.AGENTS_UNRESPONSIVE))))
+                .containsValue(down.problem());
+    }
+
+    @Test
     void missingBundlesAreOneCause() {
         assertThat(listed(
                         0,
@@ -71,6 +82,7 @@ class CausesTest {
             r.example:5000/secret:1: Get "https://r.example:5000/v2/": dial tcp 192.0.2.1:5000: connect: connection refused | r.example:5000
             team/secret:1: toomanyrequests: You have reached your pull rate limit | docker.io
             r.example/secret: received unexpected HTTP status: 503 Service Unavailable | r.example
+            r.example/secret: no progress for 120 s, 3 of 9 MB | r.example
             r.example/secret: manifest unknown |
             r.example/secret: no basic auth credentials |
             r.example/secret: write /var/lib/docker: no space left on device |

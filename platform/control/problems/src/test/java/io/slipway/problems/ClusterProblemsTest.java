@@ -18,6 +18,7 @@ import io.slipway.master.journal.Maintenance;
 import io.slipway.master.view.MasterView;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.RestoreWait;
@@ -192,6 +193,20 @@ class ClusterProblemsTest {
         nodes = CompletableFuture.completedFuture(List.of());
         assertThat(after(10)).as("the node was removed").isEmpty();
         assertThat(events).containsExactly("problem-started", "problem-ended");
+    }
+
+    @Test
+    void theApiShowsTheCodeOfAProblemAndTheLogDoesNotKeepIt() {
+        Problem down = Problem.critical(NodeHealth.DOWN, Problem.THIS_NODE, "silent", "look");
+        node("agent", false, UNIT.reporting(List.of(down.with(ProblemCode.CERTIFICATE_REFUSED)), ""));
+        assertThat(after(30)).singleElement().matches(one -> one.cause().endsWith("with that of the leader"));
+        assertThat(get("", Sight.ALL)).contains("\"code\":\"certificate-refused\"");
+
+        nodes = new CompletableFuture<>();
+        failOver();
+
+        assertThat(after(10)).singleElement().matches(one -> one.code().isEmpty());
+        assertThat(get("", Sight.ALL)).contains("\"code\":\"node-down\"");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.slipway.scheduler.TestCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.marathonapi.Task;
+import io.slipway.mesosapi.SchedulerGateway;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ class DrainTest {
     @Test
     void waitReasonsStartWithOffersThatTheMasterWithholds() {
         cluster.master.reasons =
-                Map.of("*", "3 agents are offered to framework hoard, for 49 s", "slave_public", "not of interest");
+                Map.of("*", new SchedulerGateway.Withheld("3 agents are offered to framework hoard, for 49 s", false), "slave_public", new SchedulerGateway.Withheld("not of interest", false));
         cluster.put("/big", "{'cmd':'sleep 100','cpus':3,'mem':32}");
         cluster.advance(Duration.ofSeconds(5));
         assertThat(reasons())

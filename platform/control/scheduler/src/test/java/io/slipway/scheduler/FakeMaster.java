@@ -11,6 +11,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.testing.SimulatedLoop;
@@ -42,7 +43,7 @@ final class FakeMaster implements SchedulerGateway {
     final List<Call> calls = new ArrayList<>();
     final List<Call.DestroyVolumes> destroyed = new ArrayList<>();
     Predicate<Call> lost = call -> false;
-    Map<String, String> reasons = Map.of();
+    Map<String, Withheld> reasons = Map.of();
 
     List<String> publicHosts = List.of();
 
@@ -83,7 +84,7 @@ final class FakeMaster implements SchedulerGateway {
     }
 
     @Override
-    public Map<String, String> waitReasons(FrameworkId id) {
+    public Map<String, Withheld> waitReasons(FrameworkId id) {
         return reasons;
     }
 

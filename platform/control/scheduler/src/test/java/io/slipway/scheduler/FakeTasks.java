@@ -364,7 +364,7 @@ final class FakeTasks {
 
     /** Gives notice to all tasks of an agent, whatever their apps can spare. */
     void preempt(AgentId agent) {
-        PreemptionNotice notice = new PreemptionNotice(PreemptionNotice.PREFIX + "/high", Instant.EPOCH);
+        PreemptionNotice notice = new PreemptionNotice("Preempted for /high", Instant.EPOCH);
         liveOn(agent)
                 .forEach(task -> report(notice.in(TaskStatus.of(
                                 status(task).taskId(),

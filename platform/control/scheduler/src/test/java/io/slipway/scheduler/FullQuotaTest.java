@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.mesosapi.SchedulerGateway;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class FullQuotaTest {
         TestCluster cluster = TestCluster.with("cpus:1;mem:1024;disk:100;ports:[31000-31999]");
         cluster.put("/web", "{'cmd':'one','cpus':1}");
         cluster.untilDone();
-        cluster.master.reasons = Map.of("*", "role lab is limited to cpus:1 and uses 1");
+        cluster.master.reasons = Map.of("*", new SchedulerGateway.Withheld("in any words", true));
         cluster.put("/web", "{'cmd':'two'}");
         cluster.put("/new", "{'cmd':'one','cpus':1}");
         cluster.advance(Duration.ofSeconds(10));

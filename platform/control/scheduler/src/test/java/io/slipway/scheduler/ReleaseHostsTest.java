@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Proxies;
@@ -12,6 +13,8 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Duration;
@@ -91,9 +94,14 @@ class ReleaseHostsTest {
     void namesNoUrlWithoutItsCertificate() {
         startEdge();
         releases.live(WEB);
-        faults = List.of(new Proxies.Fault("/web", "shop.test redirects to HTTPS, but has no certificate", false));
-        cluster.advance(Duration.ofSeconds(1));
-        assertThat(urls("/web")).isEmpty();
+        Proxies.Fault older = new Proxies.Fault("/web", "shop.test redirects to HTTPS, but has no certificate", false);
+        Proxies.Fault coded = new Proxies.Fault(
+                "/web", "in any words", false, Optional.of("certificate-missing"), Optional.empty(), Optional.of("shop.test"));
+        for (List<Proxies.Fault> reported : List.of(List.of(older), List.<Proxies.Fault>of(), List.of(coded))) {
+            faults = reported;
+            cluster.advance(Duration.ofSeconds(1));
+            assertThat(urls("/web").isEmpty()).isEqualTo(!reported.isEmpty());
+        }
     }
 
     @Test
@@ -120,11 +128,11 @@ class ReleaseHostsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "external,externl,but edge serves external",
-        "HAPROXY_GROUP,HA_PROXY_GROUP,no label HAPROXY_GROUP",
-        "/web,/preview,while /web has it"
+        "external,externl,but edge serves external,HOST_UNSERVED",
+        "HAPROXY_GROUP,HA_PROXY_GROUP,no label HAPROXY_GROUP,HOST_UNSERVED",
+        "/web,/preview,while /web has it,HOST_REFUSED"
     })
-    void warnsOfAHostThatWouldNotLeadToTheAppAndRefusesItIfStrict(String right, String wrong, String why) {
+    void warnsOfAHostThatWouldNotLeadToTheAppAndRefusesItIfStrict(String right, String wrong, String why, WarningCode code) {
         startEdge();
         assertThat(releases.live(WEB).warnings()).isEmpty();
         String app = WEB.replace(right, wrong);
@@ -135,6 +143,7 @@ class ReleaseHostsTest {
                 .doesNotContain("refused");
         releases.choices = STRICT;
         assertThat(releases.dryRun(app).warnings()).singleElement().asString().contains(why, "would be refused");
+        assertThat(releases.dryRun(app).coded()).extracting(Warning::code, Warning::subject).containsExactly(tuple(code, "shop.test"));
         assertThatThrownBy(() -> releases.start("'strategy':'canary',", app)).hasMessageContaining(why);
         releases.live(app.replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',"));
     }

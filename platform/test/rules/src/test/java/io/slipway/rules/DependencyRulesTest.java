@@ -133,6 +133,7 @@ class DependencyRulesTest {
             "io.slipway.resources..",
             "io.slipway.allocator..",
             "io.slipway.runtime.collections..",
+            "io.slipway.runtime.codes..",
             "io.slipway.runtime.format..",
             "io.slipway.mesosapi..",
             "io.slipway.marathonapi..",

@@ -9,6 +9,7 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
@@ -231,7 +232,7 @@ public final class Network {
             }
 
             @Override
-            public Map<String, String> waitReasons(FrameworkId framework) {
+            public Map<String, Withheld> waitReasons(FrameworkId framework) {
                 return master.isUp() ? master.frameworks().waitReasons(framework) : Map.of();
             }
 

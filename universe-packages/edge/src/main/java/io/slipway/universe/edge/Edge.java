@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.runtime.codes.FaultCode;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Balancer;
@@ -7,6 +8,7 @@ import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.route.Fault;
 import io.slipway.universe.edge.route.Route;
 import io.slipway.universe.edge.route.RoutePlanner;
 import io.slipway.universe.edge.route.Routes;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,15 +32,13 @@ import org.slf4j.LoggerFactory;
 /** Joins apps and certificates, which arrive on threads of their own, and gives them to HAProxy. Thread-safe. */
 final class Edge {
     private static final Logger LOG = LoggerFactory.getLogger(Edge.class);
-    private static final String NOT_APPLIED = "HAProxy does not have the present routes: ";
 
     private final Front ports;
     private final Balancer balancer;
     private final Certificates certificates;
     private final RoutePlanner planner;
     private volatile Routes routes;
-    private volatile List<String> ownFaults = List.of();
-    private volatile Map<String, String> uncertified = Map.of();
+    private volatile Map<String, Fault> ownFaults = Map.of();
     private boolean hasApps;
     private @Nullable String thumbprint;
     private List<String> ofAcme = List.of();
@@ -97,18 +98,13 @@ final class Edge {
         apply();
     }
 
-    /** All that it cannot do, each with the id of the app that it concerns; empty if it concerns none. */
-    Map<String, String> faults() {
-        Map<String, String> all = new TreeMap<>(routes.faults());
-        all.putAll(uncertified);
-        ownFaults.forEach(fault -> all.put(fault, ""));
+    /** All that it cannot do, by its sentence. */
+    Map<String, Fault> faults() {
+        Map<String, Fault> all = new TreeMap<>(routes.faults());
+        all.putAll(ownFaults);
         return all;
     }
 
-    /** Whether this one of the {@link #faults} holds up all new routes and certificates. */
-    static boolean isCritical(String fault) {
-        return fault.startsWith(NOT_APPLIED);
-    }
 
     List<Routes.Refused> refused() {
         return routes.refused();
@@ -155,9 +151,9 @@ final class Edge {
         if (!hasApps || thumbprint == null) {
             return;
         }
-        List<String> problems = new ArrayList<>(routes.problems());
-        problems.addAll(certificates.problems(Clock.system().now()));
-        problems.addAll(ofAcme);
+        Map<String, Fault> own = new LinkedHashMap<>();
+        Stream.concat(certificates.problems(Clock.system().now()).stream(), ofAcme.stream())
+                .forEach(problem -> own.put(problem, new Fault(FaultCode.CERTIFICATE_FAILING, "")));
         boolean serves = state.serves();
         try {
             balancer.apply(
@@ -166,23 +162,23 @@ final class Edge {
                     routes.all());
             serves = true;
         } catch (IOException e) {
-            problems.add(NOT_APPLIED + e.getMessage());
+            own.put("HAProxy does not have the present routes: " + e.getMessage(), new Fault(FaultCode.NOT_APPLIED, ""));
         }
-        problems.stream()
+        Stream.concat(routes.problems().stream(), own.keySet().stream())
                 .filter(problem -> !state.problems().contains(problem))
                 .forEach(problem -> LOG.warn("{}", problem));
-        ownFaults = List.copyOf(problems.subList(routes.faults().size(), problems.size()));
         // ACME reports its own failures, and a trusted proxy may end TLS.
-        uncertified =
-                thumbprint.isEmpty() && ports.settings().proxies().trusted().isEmpty()
-                        ? redirectsWithoutCertificate()
-                        : Map.of();
-        problems.addAll(uncertified.keySet());
+        if (thumbprint.isEmpty() && ports.settings().proxies().trusted().isEmpty()) {
+            own.putAll(redirectsWithoutCertificate());
+        }
+        ownFaults = own;
+        List<String> problems =
+                Stream.concat(routes.problems().stream(), own.keySet().stream()).toList();
         state = new State(serves, routes.all(), certificates.all(), problems);
     }
 
-    private Map<String, String> redirectsWithoutCertificate() {
-        Map<String, String> faults = new TreeMap<>();
+    private Map<String, Fault> redirectsWithoutCertificate() {
+        Map<String, Fault> faults = new TreeMap<>();
         List<Certificate> present = certificates.all();
         for (Route route : routes.all()) {
             String app = route.service().startsWith("/") ? route.service() : ""; // a deployment group has several
@@ -194,7 +190,7 @@ final class Edge {
                     .forEach(host -> faults.put(
                             host + " redirects to HTTPS, but has no certificate; store one in edge's secrets below "
                                     + Certificates.FOLDER + ", or set its option tls.acme-directory",
-                            app));
+                            new Fault(FaultCode.CERTIFICATE_MISSING, app, "", host)));
         }
         return faults;
     }

@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.codes.FaultCode;
 import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.Routes;
@@ -70,9 +71,12 @@ final class TrafficReports {
     static Json faults(Edge edge) {
         return Json.array(edge.faults().entrySet().stream()
                 .map(fault -> Json.object()
-                        .with("app", fault.getValue())
+                        .with("app", fault.getValue().app())
                         .with("reason", fault.getKey())
-                        .with("critical", Edge.isCritical(fault.getKey())))
+                        .with("critical", fault.getValue().code() == FaultCode.NOT_APPLIED)
+                        .with("code", fault.getValue().code().text())
+                        .with("service", fault.getValue().service())
+                        .with("claim", fault.getValue().claim()))
                 .toList());
     }
 

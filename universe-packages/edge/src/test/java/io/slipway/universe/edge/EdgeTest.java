@@ -3,6 +3,7 @@ package io.slipway.universe.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.json.Json;
+import io.slipway.runtime.codes.FaultCode;
 import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -10,6 +11,7 @@ import io.slipway.testing.Ports;
 import io.slipway.testing.SlowTest;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.route.Fault;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -343,7 +345,8 @@ class EdgeTest extends EdgeFixture {
     void reportsARedirectToHttpsWithoutACertificate() throws IOException, InterruptedException {
         route(app("/safe", "VHOST=safe.example;REDIRECT_TO_HTTPS=true"), app("/web", "VHOST=www.example"));
         edge.takeCertificates(Map.of(), "", List.of());
-        assertThat(edge.faults().values()).containsExactly("/safe");
+        assertThat(edge.faults().values())
+                .containsExactly(new Fault(FaultCode.CERTIFICATE_MISSING, "/safe", "", "safe.example"));
 
         edge.takeCertificates(Map.of(), "acme", List.of());
         assertThat(edge.faults()).isEmpty();

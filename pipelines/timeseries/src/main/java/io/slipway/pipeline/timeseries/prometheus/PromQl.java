@@ -163,7 +163,7 @@ final class PromQl {
             return expression.get();
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
-            throw message.contains(" at position ") ? e : tokens.error(message);
+            throw e instanceof Tokens.Located ? e : tokens.error(message);
         }
     }
 

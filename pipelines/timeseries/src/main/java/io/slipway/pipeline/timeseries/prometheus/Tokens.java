@@ -46,7 +46,7 @@ final class Tokens {
     }
 
     IllegalArgumentException error(String problem) {
-        return new IllegalArgumentException(problem + " at position " + (at + 1) + " of: " + text);
+        return new Located(problem + " at position " + (at + 1) + " of: " + text);
     }
 
     /** Fails unless everything was read. */
@@ -198,5 +198,14 @@ final class Tokens {
 
     private static byte[] utf8(int codePoint) {
         return Character.toString(codePoint).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** An error that names its position. */
+    static final class Located extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        private Located(String message) {
+            super(message);
+        }
     }
 }

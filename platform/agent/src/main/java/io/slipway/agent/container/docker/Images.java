@@ -6,6 +6,7 @@ import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.artifacts.image.ImageArchive;
 import io.slipway.artifacts.image.ImageName;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,7 +87,7 @@ final class Images {
                 pulls.join(wanted, words -> provide(wanted, bundled, words), progress, result);
             } catch (IOException | RuntimeException e) {
                 String why = e instanceof IllegalArgumentException ? e.getMessage() : e.toString();
-                result.completeExceptionally(new LaunchException("cannot pull " + image + ": " + why, e));
+                result.completeExceptionally(new LaunchException(FixedWording.CANNOT_PULL.with(image + ": " + why), e));
             }
         });
         return result;
@@ -121,7 +122,8 @@ final class Images {
             }
         } catch (IOException e) {
             String noBundle = bundled == null ? "" : "; the masters did not send it from an imported bundle either";
-            throw new LaunchException("cannot pull " + wanted + ": " + e.getMessage() + noBundle, e);
+            throw new LaunchException(
+                    FixedWording.CANNOT_PULL.with(wanted + ": " + e.getMessage() + noBundle), e);
         }
     }
 
@@ -218,7 +220,9 @@ final class Images {
                     stepNanos = clock.nanoTime();
                 } else if (clock.nanoTime() - stepNanos > settings.pullStall().toNanos()) {
                     throw new EngineException(
-                            0, "no progress for " + settings.pullStall().toSeconds() + " s, " + progress.words(), null);
+                            0, 
+                            FixedWording.PULL_STALLED.with(settings.pullStall().toSeconds() + " s, " + progress.words()),
+                            null);
                 }
             } while (!endsSoon(pull));
         } finally {

@@ -7,8 +7,6 @@ import java.util.Map;
 
 /** The bodies of the requests by which the leader has an agent work on the backups of a volume. */
 public final class BackupCalls {
-    /** Begins the message of a task that is held back, because its volume has only the paths of a backup. */
-    public static final String WAITS_FOR_DUMP = "its restored data is not loaded: ";
 
     /** Packages have this label, also without a value, and know by themselves what to do with a restored volume. */
     public static final String SELF_RESTORING_LABEL = "SLIPWAY_BACKUP_OWN";

@@ -25,6 +25,7 @@ final class StreamWriter implements StreamQueue.Writer {
     private final Request request;
     private final Response response;
     private final Callback callback;
+    private volatile boolean writeFailed;
     private final EndPoint connection;
     private final Scheduler timers;
     private volatile boolean ended;
@@ -40,7 +41,10 @@ final class StreamWriter implements StreamQueue.Writer {
 
     @Override
     public void write(byte[] bytes, Consumer<@Nullable Throwable> done) {
-        response.write(false, ByteBuffer.wrap(bytes), Callback.from(() -> done.accept(null), done));
+        response.write(false, ByteBuffer.wrap(bytes), Callback.from(() -> done.accept(null), problem -> {
+            writeFailed = true;
+            done.accept(problem);
+        }));
     }
 
     @Override
@@ -82,7 +86,7 @@ final class StreamWriter implements StreamQueue.Writer {
             return;
         }
         // Each closed tab of the web UI leaves a stream.
-        LOG.atLevel(failure.startsWith(StreamQueue.WRITE_FAILED) ? Level.DEBUG : Level.INFO)
+        LOG.atLevel(writeFailed ? Level.DEBUG : Level.INFO)
                 .log(
                         "stream {} to {} ended: {}",
                         request.getHttpURI().getPath(),

@@ -20,6 +20,7 @@ public enum ErrorCode implements Code {
     OVERLOADED(429),
     INTERNAL(500),
     BAD_GATEWAY(502),
+    CERTIFICATE_REFUSED(502),
     UNAVAILABLE(503),
     NOT_LEADING(503),
     TIMED_OUT(504),

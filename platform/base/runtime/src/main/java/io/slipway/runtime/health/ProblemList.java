@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,16 @@ public record ProblemList(List<Problem> problems, List<String> unchecked, Instan
         problems = List.copyOf(problems);
         unchecked = List.copyOf(unchecked);
         causes = Map.copyOf(causes);
+    }
+
+    /** The same list as the log can keep it; see {@link Problem#stored}. */
+    public ProblemList stored() {
+        return new ProblemList(
+                problems.stream().map(Problem::stored).toList(),
+                unchecked,
+                at,
+                causes.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().stored())));
     }
 
     /** The cause of a problem, then the cause of that, and so on. */

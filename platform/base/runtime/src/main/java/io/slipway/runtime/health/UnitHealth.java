@@ -21,6 +21,9 @@ public record UnitHealth(
         String output,
         List<Problem> problems,
         List<Space> spaces) {
+    /** The kind of {@link #asProblem}. */
+    public static final String UNHEALTHY = "unit-unhealthy";
+
     /** Copies the lists. */
     public UnitHealth {
         problems = List.copyOf(problems);
@@ -40,6 +43,13 @@ public record UnitHealth(
     /** The same health with these disks and volumes. */
     public UnitHealth withSpaces(List<Space> measured) {
         return new UnitHealth(id, name, description, healthy, output, problems, measured);
+    }
+
+    /** The problem that an unhealthy unit is, unless it reports one that explains that. */
+    public Problem asProblem() {
+        return Problem.critical(
+                        UNHEALTHY, Problem.THIS_NODE, id + ": " + output, "slipway node log " + Problem.THIS_NODE)
+                .withPart(id);
     }
 
     /** A part of a node. */

@@ -4,6 +4,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.TaskCommand;
+import io.slipway.runtime.codes.ErrorCode;
 import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,8 +74,7 @@ record ForwardedConnection(Context context, Socket local, TaskCommand remote) {
                 && (e.code() == ClientException.Code.UNREACHABLE
                         || e.code() == ClientException.Code.TIMED_OUT
                         || e.status() >= 502
-                        || String.valueOf(e.getMessage())
-                                .startsWith("there is no agent")); // a new leader waits for its agents
+                        || e.is(ErrorCode.AGENT_UNKNOWN)); // a new leader waits for its agents
     }
 
     void close() {

@@ -14,6 +14,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.Query;
+import io.slipway.runtime.codes.FixedWording;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,10 +36,6 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
     private static final Pattern STORE = Pattern.compile("Endpoints /?(\\S+) cql");
     private static final String PACKAGE = "timeseries";
 
-    /** How earlier releases of the program refuse a path that they do not have. */
-    private static final Pattern OLDER_PROGRAM =
-            Pattern.compile("^(unknown path|there is nothing at /api/|/api/v1/files does not take POST"
-                    + "|/api/v1/\\S+ does not support (POST|PUT), expected (GET$|POST /api/v1/files))");
 
     /**
      * Finds the program.
@@ -116,7 +113,7 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
         } catch (JsonException e) {
             errors = List.of();
         }
-        if (errors.stream().anyMatch(OLDER_PROGRAM.asPredicate())) {
+        if (errors.stream().anyMatch(FixedWording::lacksPipelinePath)) {
             return new CommandException("the installed pipeline does not support this yet; update it with"
                     + " 'slipway package update " + PACKAGE + "'.");
         }

@@ -17,6 +17,7 @@ import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.Unauthorized;
+import io.slipway.runtime.codes.RefusedField;
 import io.slipway.runtime.collections.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,17 +183,17 @@ final class PolicyReview implements ChangeReview, CallerRights {
         });
     }
 
-    private interface Refusing extends BiFunction<String, List<ApiError.RefusedField>, RuntimeException> {}
+    private interface Refusing extends BiFunction<String, List<RefusedField>, RuntimeException> {}
 
     private void refuse(Judge judge, List<Workload> workloads, Refusing error) {
         List<String> refusals = new ArrayList<>();
-        List<ApiError.RefusedField> fields = new ArrayList<>();
+        List<RefusedField> fields = new ArrayList<>();
         for (Workload workload : workloads) {
             List<Wish> refused = judge.refused(workload);
             if (!refused.isEmpty() && refusals.size() < Report.SHOWN_MAX) {
                 onRefusal.accept(workload.kind());
                 refusals.add(Wish.refusal(workload.path(), refused));
-                refused.forEach(wish -> fields.add(new ApiError.RefusedField(
+                refused.forEach(wish -> fields.add(new RefusedField(
                         workload.path().toString(), wish.field(), wish.permit().wish())));
             }
         }

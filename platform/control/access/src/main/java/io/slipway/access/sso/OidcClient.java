@@ -63,7 +63,6 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://openid.net/specs/openid-connect-core-1_0.html">OpenID Connect Core 1.0</a>
  */
 final class OidcClient {
-    static final String REFUSES_CLIENT = "the provider refuses the client";
 
     private static final String OFFLINE = "offline_access";
     private static final List<String> USUAL_SCOPES = List.of("openid", "profile", "email", "groups", OFFLINE);
@@ -255,7 +254,7 @@ final class OidcClient {
                 && (failed.getErrorObject().getHTTPStatusCode() == 401
                         || WRONG_CLIENT.contains(
                                 String.valueOf(failed.getErrorObject().getCode())))) {
-            throw ProviderConnection.failure(REFUSES_CLIENT + " '" + provider.clientId() + "' (" + describe(response)
+            throw new ClientRefused("the provider refuses the client '" + provider.clientId() + "' (" + describe(response)
                     + "); check its id, its secret and its redirect addresses");
         }
         return response;
@@ -337,5 +336,14 @@ final class OidcClient {
 
     private static AuthError refused(String why) {
         return new AuthError(401, AuthError.Code.ERR_INVALID_CREDENTIALS, why);
+    }
+
+    /** The provider does not accept the id or the secret of the client. */
+    static final class ClientRefused extends AuthError {
+        private static final long serialVersionUID = 1;
+
+        ClientRefused(String message) {
+            super(502, Code.ERR_PROVIDER, message);
+        }
     }
 }

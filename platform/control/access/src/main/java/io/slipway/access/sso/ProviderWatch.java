@@ -5,6 +5,7 @@ import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tests the provider and the client's secret, which can expire while nobody logs in. Each test is a refused code in the
@@ -17,7 +18,7 @@ final class ProviderWatch {
     private final Clock clock;
     private volatile long testedNanos;
     private volatile boolean suspected = true;
-    private volatile String failure = "";
+    private volatile @Nullable AuthError failure;
 
     ProviderWatch(Clock clock) {
         this.clock = clock;
@@ -31,7 +32,7 @@ final class ProviderWatch {
 
     /** The provider has changed, or this master does not lead. */
     void forget() {
-        failure = "";
+        failure = null;
         suspected = true;
     }
 
@@ -43,9 +44,9 @@ final class ProviderWatch {
         suspected = false;
         try {
             test.run();
-            failure = "";
+            failure = null;
         } catch (AuthError e) {
-            failure = String.valueOf(e.getMessage());
+            failure = e;
             suspected = true;
         } finally {
             testedNanos = clock.nanoTime();
@@ -54,20 +55,21 @@ final class ProviderWatch {
 
     /** Everybody sees problems of the cluster, so this one names no user. */
     List<Problem> problems(boolean userUnchecked) {
-        String why = failure;
-        if (why.isEmpty() && !userUnchecked) {
+        AuthError why = failure;
+        if (why == null && !userUnchecked) {
             return List.of();
         }
-        String cause = why.isEmpty()
+        String cause = why == null
                 ? "the last check of a user at the identity provider has failed, so changes of that user do not arrive"
-                : "nobody can log in at the identity provider, and users that it disables keep their access: " + why;
+                : "nobody can log in at the identity provider, and users that it disables keep their access: "
+                        + why.getMessage();
         return List.of(Problem.warning(
                         "sso-failing",
                         "sso",
                         cause,
-                        why.contains(OidcClient.REFUSES_CLIENT)
+                        why instanceof OidcClient.ClientRefused
                                 ? "slipway auth sso set --client-secret-file FILE"
                                 : "slipway auth sso show")
-                .criticalIf(!why.isEmpty()));
+                .criticalIf(why != null));
     }
 }

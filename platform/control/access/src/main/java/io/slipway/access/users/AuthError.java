@@ -5,7 +5,7 @@ import io.slipway.http.HttpError;
 import io.slipway.http.HttpResponse;
 
 /** A request about users, tokens, keys or secrets that is refused, with the body that DC/OS has for that. */
-public final class AuthError extends HttpError {
+public class AuthError extends HttpError {
     private final Code code;
 
     /** The kind of error. */

@@ -5,6 +5,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.skew.StoredTimes;
 import java.time.Instant;
 
@@ -52,6 +53,6 @@ final class ClockRecovery {
         return end != null
                 && end.outcome() == Run.Outcome.SKIPPED
                 && end.at().isAfter(now)
-                && !end.reason().startsWith(RestoredRuns.UNKNOWN);
+                && !FixedWording.RESTORED.begins(end.reason());
     }
 }

@@ -39,6 +39,7 @@ import io.slipway.placement.Requirements;
 import io.slipway.placement.Strategy;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,9 +74,12 @@ public final class Launches {
     /** Why a run does not fit into an offer. */
     public record Misfit(Offer offer, Rejection rejection) {
         /** For users. */
-        public String sentence(Headroom room) {
-            return (rejection.isOfPool() ? "no agent that pools allow it takes tasks and has room: " : "")
-                    + rejection.explainedBy(room, offer).sentence();
+        public WaitReason reason(Headroom room) {
+            Rejection explained = rejection.explainedBy(room, offer);
+            return new WaitReason(
+                    explained.rule().code(offer.role()),
+                    (rejection.isOfPool() ? "no agent that pools allow it takes tasks and has room: " : "")
+                            + explained.sentence());
         }
     }
 

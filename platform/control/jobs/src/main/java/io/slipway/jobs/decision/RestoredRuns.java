@@ -12,6 +12,7 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.runtime.codes.FixedWording;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * owner's loop.
  */
 public final class RestoredRuns {
-    static final String UNKNOWN = "the cluster was restored from a backup, ";
 
     private final Instant restoredAt;
     private final boolean repeat;
@@ -89,7 +89,7 @@ public final class RestoredRuns {
                     .filter(entry -> entry.run(run.id()).isEmpty())
                     .isPresent()) {
                 changes.put(
-                        run.ended(Run.Outcome.SKIPPED, changes.now(), UNKNOWN + "and this time may have had its run"));
+                        run.ended(Run.Outcome.SKIPPED, changes.now(), FixedWording.RESTORED.with("and this time may have had its run")));
                 lastSkipped.put(run.job(), run.id());
             }
         }
@@ -133,7 +133,7 @@ public final class RestoredRuns {
     }
 
     private static Attempt lost(Attempt task, Instant now) {
-        return task.ended(TaskState.TASK_GONE, now, UNKNOWN + "which lacks the end of this task");
+        return task.ended(TaskState.TASK_GONE, now, FixedWording.RESTORED.with("which lacks the end of this task"));
     }
 
     private void endOthers(Changes changes, Set<TaskId> found, Set<String> notes) {
@@ -149,7 +149,7 @@ public final class RestoredRuns {
                             .ended(
                                     run.attempts().isEmpty() ? Run.Outcome.SKIPPED : Run.Outcome.FAILED,
                                     changes.now(),
-                                    UNKNOWN + "so the result of this run is not known");
+                                    FixedWording.RESTORED.with("so the result of this run is not known"));
                     changes.put(ended);
                     changes.effect(new Effect.Ended(ended));
                     notes.add("Job " + run.job() + ": the result of run " + run.id()

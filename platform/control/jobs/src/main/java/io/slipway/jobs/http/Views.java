@@ -12,6 +12,8 @@ import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.QueueJson;
+import io.slipway.runtime.codes.WaitReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -155,7 +158,10 @@ final class Views {
             json.put("scheduleId", nominal.schedule());
             put(json, "nominalAt", nominal.time());
         }
-        String reason = end != null ? end.reason() : run.stopping() != null ? run.stopping() : jobs.waitReason(run);
+        String over = end != null ? end.reason() : run.stopping();
+        Optional<WaitReason> waits = over == null ? jobs.waitsFor(run) : Optional.empty();
+        waits.ifPresent(why -> json.set("waitReasons", QueueJson.reasons(List.of(why))));
+        String reason = over != null ? over : waits.map(WaitReason::message).orElse("");
         return withDetails(json, run, reason);
     }
 

@@ -3,6 +3,7 @@ package io.slipway.jobs.state;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public record Run(
     }
 
     /** The reason of a run that a user has ended. */
-    public static final String STOPPED_ON_REQUEST = "it was stopped on request";
+    public static final String STOPPED_ON_REQUEST = FixedWording.STOPPED_ON_REQUEST.with("");
 
     /** The number of tasks that are kept. A run that always fails has more. */
     static final int ATTEMPTS_MAX = 20;

@@ -2,6 +2,7 @@ package io.slipway.master.health;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HealthPage;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -12,6 +13,7 @@ import io.slipway.master.view.AgentView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.runtime.codes.ErrorCode;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.time.Clock;
@@ -33,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * cached for some seconds, so that many clients do not cause many requests to nodes. Thread-safe.
  */
 public final class ClusterHealth {
-    /** Begins the reason why an agent whose address has changed gets no tasks. */
-    public static final String WRONG_ADDRESS = "does not answer at its address ";
 
     static final UnitHealth.Unit AGENT = new UnitHealth.Unit(
             "slipway-agent", "Slipway Agent", "Runs the tasks of the node and tells the master of them");
@@ -196,13 +196,10 @@ public final class ClusterHealth {
 
     private static NodeHealth read(AgentView agent, HttpResponse answer) {
         if (!(answer instanceof HttpResponse.Full full) || answer.status() != 200) {
-            return unwell(
-                    agent,
-                    "the agent answered with status " + answer.status()
-                            + (answer instanceof HttpResponse.Full refusal
-                                            && refusal.text().contains("certificate")
-                                    ? ", because a certificate is refused"
-                                    : ""));
+            String why = "the agent answered with status " + answer.status();
+            return HttpError.is(answer, ErrorCode.CERTIFICATE_REFUSED)
+                    ? unwell(agent, why + ", because a certificate is refused").behindCertificate()
+                    : unwell(agent, why);
         }
         try {
 
@@ -224,7 +221,7 @@ public final class ClusterHealth {
 
     private static NodeHealth unwell(AgentView agent, String why) {
         String idle = agent.active() && agent.notOffered() != null ? ". It gets no tasks: " + agent.notOffered() : "";
-        String next = idle.contains(WRONG_ADDRESS) ? "slipway install deploy" : LOOK;
+        String next = agent.active() && agent.wrongAddress() ? "slipway install deploy" : LOOK;
         return node(agent.id(), agent.info(), List.of(NodeHealth.down(AGENT, why + idle, next)), false);
     }
 

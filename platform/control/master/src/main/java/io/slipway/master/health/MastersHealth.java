@@ -3,6 +3,7 @@ package io.slipway.master.health;
 import io.slipway.http.HealthPage;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
+import io.slipway.http.NetworkTransport;
 import io.slipway.json.Json;
 import io.slipway.replication.LogException;
 import io.slipway.replication.raft.MemberStatus;
@@ -96,7 +97,10 @@ public final class MastersHealth implements ClusterHealth.Masters {
                         ? node(member, ReportedUnits.read(Json.parse(page.body())), true)
                                 .withClock(HealthPage.clockAhead(page, clock.now()))
                         : silent(member, "status " + page.status()))
-                .exceptionally(failure -> silent(member, Failures.cause(failure).toString()))
+                .exceptionally(failure -> {
+                    NodeHealth down = silent(member, Failures.cause(failure).toString());
+                    return NetworkTransport.isAboutCertificate(failure) ? down.behindCertificate() : down;
+                })
                 .completeOnTimeout(
                         silent(member, "no response in time"), ClusterHealth.ANSWER_SECONDS, TimeUnit.SECONDS);
     }

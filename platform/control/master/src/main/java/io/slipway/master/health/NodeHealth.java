@@ -1,5 +1,6 @@
 package io.slipway.master.health;
 
+import io.slipway.runtime.codes.ProblemCode;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
 import java.time.Duration;
@@ -57,6 +58,16 @@ public record NodeHealth(
     /** The unit of a node that does not answer. */
     static UnitHealth down(UnitHealth.Unit unit, String why, String next) {
         return unit.reporting(List.of(Problem.critical(DOWN, Problem.THIS_NODE, why, next)), "");
+    }
+
+    /** The same node, which is down because a certificate is refused. */
+    NodeHealth behindCertificate() {
+        List<UnitHealth> explained = units.stream()
+                .map(unit -> unit.withProblems(unit.problems().stream()
+                        .map(down -> down.with(ProblemCode.CERTIFICATE_REFUSED))
+                        .toList()))
+                .toList();
+        return new NodeHealth(leader, role, ip, host, mesosId, explained, answered, clockAhead);
     }
 
     /** The same node with the difference of its clock. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Shares;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.FrameworkId;
 import java.util.Map;
 import java.util.function.Function;
@@ -14,7 +15,7 @@ final class SharesPage {
     private SharesPage() {}
 
     /** @param waitReasons returns why a framework gets no offers, by role */
-    static ObjectNode of(MasterView view, Function<FrameworkId, Map<String, String>> waitReasons) {
+    static ObjectNode of(MasterView view, Function<FrameworkId, Map<String, Withheld>> waitReasons) {
         Shares shares = Shares.of(view);
         ObjectNode page = JsonNodeFactory.instance.objectNode();
         page.set("total", LegacyResources.of(shares.total()));
@@ -35,9 +36,9 @@ final class SharesPage {
                     .put("tasks", framework.tasks())
                     .put("wants_offers", framework.wantsOffers());
             put(entry, framework.use());
-            String reason = waitReasons.apply(framework.id()).get(framework.role());
+            Withheld reason = waitReasons.apply(framework.id()).get(framework.role());
             if (framework.wantsOffers() && reason != null) {
-                entry.put("waits_because", reason);
+                entry.put("waits_because", reason.message());
             }
         }
         return page;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param connected whether it has a session and accepts tasks
  * @param reregisteredAt when it last reregistered; null if it never did
  * @param notOffered why its resources are not offered; null if they are
+ * @param wrongAddress whether it does not answer at its address
  * @param deactivation the state that an operator set; null if it is active
  * @param drainWaits why tasks were not killed yet while it drains
  * @param used the resources of its tasks that have not ended
@@ -30,6 +31,7 @@ public record AgentView(
         Instant registeredAt,
         @Nullable Instant reregisteredAt,
         @Nullable String notOffered,
+        boolean wrongAddress,
         @Nullable Deactivation deactivation,
         List<String> drainWaits,
         Resources used,

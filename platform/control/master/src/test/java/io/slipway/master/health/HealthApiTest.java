@@ -218,6 +218,7 @@ class HealthApiTest {
                 Instant.EPOCH,
                 null,
                 null,
+                false,
                 null,
                 List.of(),
                 Resources.EMPTY,

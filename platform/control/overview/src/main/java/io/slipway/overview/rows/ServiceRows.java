@@ -281,7 +281,7 @@ public final class ServiceRows {
                 item.since(),
                 item.summary(),
                 offers,
-                item.reasonsInWords());
+                item.waitReasons());
         return QueueJson.write(shorter, true).remove(List.of("app", "pod"));
     }
 

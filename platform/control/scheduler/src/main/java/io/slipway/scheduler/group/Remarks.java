@@ -4,6 +4,8 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.LabelWarnings;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodLabels;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,16 +21,20 @@ public final class Remarks {
      *
      * @param most the maximum number of warnings
      */
-    public static List<String> on(Collection<PathId> apps, TreeIndex index, int most) {
-        List<String> remarks = new ArrayList<>(TakenVips.warnings(apps, index.root()));
+    public static List<Warning> on(Collection<PathId> apps, TreeIndex index, int most) {
+        List<Warning> all = new ArrayList<>(Warning.all(WarningCode.OTHER, TakenVips.warnings(apps, index.root())));
         for (PathId id : new TreeSet<>(apps)) {
-            if (remarks.size() >= most) {
+            if (all.size() >= most) {
                 break;
             }
             index.dependencies()
                     .missing(id)
-                    .forEach(dependency -> remarks.add(
-                            id + " depends on " + dependency + ", which does not exist; the dependency is ignored"));
+                    .forEach(dependency -> all.add(new Warning(
+                            WarningCode.DEPENDENCY_MISSING,
+                            id + " depends on " + dependency + ", which does not exist; the dependency is ignored",
+                            id.toString(),
+                            dependency.toString())));
+            List<String> remarks = new ArrayList<>();
             Optional<AppDefinition> app =
                     id.isRoot() ? Optional.empty() : index.root().app(id);
             if (!id.isRoot()) {
@@ -37,8 +43,9 @@ public final class Remarks {
             index.root().pod(id).map(PodLabels::warnings).ifPresent(remarks::addAll);
             app.map(VolumeRemarks::on).ifPresent(remarks::addAll);
             app.ifPresent(present -> ports(present, index, most, remarks));
+            remarks.forEach(remark -> all.add(new Warning(WarningCode.OTHER, remark, id.toString(), "")));
         }
-        return List.copyOf(remarks.subList(0, Math.min(most, remarks.size())));
+        return List.copyOf(all.subList(0, Math.min(most, all.size())));
     }
 
     private static void ports(AppDefinition app, TreeIndex index, int most, List<String> remarks) {

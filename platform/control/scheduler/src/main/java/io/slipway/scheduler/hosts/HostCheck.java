@@ -7,6 +7,8 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,8 +27,8 @@ public final class HostCheck {
     private final Group after;
     private final List<PathId> released;
     private final Edges edges;
-    private final Set<String> refusals = new LinkedHashSet<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<Warning> refusals = new LinkedHashSet<>();
+    private final Set<Warning> warnings = new LinkedHashSet<>();
 
     /** @param after the tree with the new versions */
     public HostCheck(Group before, Group after, List<PathId> released, List<Proxies.EdgeReport> reports) {
@@ -41,7 +43,7 @@ public final class HostCheck {
      *
      * @throws ApiError 422 if it is strict and no dry run, and a host cannot lead to its app
      */
-    public List<String> warnings(ChangeReview review, boolean strict, boolean dryRun) {
+    public List<Warning> warnings(ChangeReview review, boolean strict, boolean dryRun) {
         List<HostRoute> routes = released.stream()
                 .flatMap(id -> after.runSpec(id).stream())
                 .flatMap(app -> Edges.checked(app).stream())
@@ -64,9 +66,9 @@ public final class HostCheck {
                     .forEach(edge -> checkAt(edge, route, own, wanted.getOrDefault(route.claim(), List.of()), review));
             had.getOrDefault(route.claim(), List.of()).stream()
                     .filter(old -> own.isEmpty() && givesUpTooEarly(old, route))
-                    .forEach(old -> warnings.add(route.claim() + " moves from " + old.app() + " to " + route.app()
+                    .forEach(old -> warnings.add(warning(WarningCode.HOST_MOVES, route, route.claim() + " moves from " + old.app() + " to " + route.app()
                             + ", and has no route if the former is replaced first; add 'dependencies: [" + route.app()
-                            + "]' to " + old.app()));
+                            + "]' to " + old.app())));
             if (edges.serving(route).isEmpty()
                     && (!otherBalancer || route.groups().isEmpty())) {
                 unserved(
@@ -77,13 +79,13 @@ public final class HostCheck {
         }
         if (strict && !dryRun && !refusals.isEmpty()) {
             throw ApiError.unprocessable(
-                    String.join("; ", refusals.stream().limit(SHOWN_MAX).toList())
+                    String.join("; ", refusals.stream().limit(SHOWN_MAX).map(Warning::message).toList())
                             + ". Correct its hosts. If this is intended, use 'slipway deploy' without --strict,"
                             + " or add the label "
                             + Edges.CHECK.name() + "=false.");
         }
         return Stream.concat(
-                        refusals.stream().map(why -> strict ? why + "; the release would be refused" : why),
+                        refusals.stream().map(why -> strict ? refusing(why) : why),
                         warnings.stream())
                 .limit(SHOWN_MAX)
                 .toList();
@@ -125,14 +127,22 @@ public final class HostCheck {
                                 + ", but edge serves " + groups;
         boolean runs = edges.all().stream().anyMatch(edge -> !edge.reports().isEmpty());
         (runs && !established ? refusals : warnings)
-                .add("no edge routes " + route.claim() + " to " + route.app() + ": " + why);
+                .add(warning(
+                        groups.isEmpty() && !route.groups().isEmpty()
+                                ? WarningCode.EDGE_MISSING
+                                : WarningCode.HOST_UNSERVED,
+                        route,
+                        "no edge routes " + route.claim() + " to " + route.app() + ": " + why));
     }
 
     /** @param own the routes by which its service has asked for the host so far */
     private void checkAt(
             EdgeApp edge, HostRoute route, List<HostRoute> own, List<HostRoute> claimants, ChangeReview review) {
         if (edge.reports().isEmpty()) {
-            warnings.add("no running edge has reported, so " + route.claim() + " may not lead to " + route.app());
+            warnings.add(warning(
+                    WarningCode.EDGE_SILENT,
+                    route,
+                    "no running edge has reported, so " + route.claim() + " may not lead to " + route.app()));
         }
         if (own.stream().anyMatch(edge::serves) && !edge.denies(route)) {
             return;
@@ -142,9 +152,9 @@ public final class HostCheck {
                 .min(Comparator.comparing(edge::denies))
                 .ifPresent(
                         other -> (edge.reports().isEmpty() || edges.isHandedOver(route, released) ? warnings : refusals)
-                                .add(route.app() + " does not get " + route.claim() + " while "
+                                .add(warning(WarningCode.HOST_TAKEN, route, route.app() + " does not get " + route.claim() + " while "
                                         + named(other.app(), review)
-                                        + " has it; the host moves when that app is removed or gives it up"));
+                                        + " has it; the host moves when that app is removed or gives it up")));
     }
 
     /** The apps of other teams may be hidden from the caller. */
@@ -155,5 +165,14 @@ public final class HostCheck {
         } catch (ApiError e) {
             return "another app";
         }
+    }
+
+    private static Warning warning(WarningCode code, HostRoute route, String message) {
+        return new Warning(code, message, route.app().toString(), route.claim());
+    }
+
+    private static Warning refusing(Warning why) {
+        WarningCode code = why.code() == WarningCode.HOST_TAKEN ? WarningCode.HOST_REFUSED : why.code();
+        return new Warning(code, why.message() + "; the release would be refused", why.app(), why.subject());
     }
 }

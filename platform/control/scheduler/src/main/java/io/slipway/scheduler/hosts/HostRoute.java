@@ -4,9 +4,11 @@ import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.runtime.codes.FaultCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -87,12 +89,13 @@ public record HostRoute(
     /** Whether a load balancer reports that it sends clients to HTTPS without having a certificate for them. */
     boolean lacksCertificateAt(Proxies.EdgeReport report) {
         return report.about().faults().stream()
-                .anyMatch(fault -> fault.reason().startsWith(host + " redirects to HTTPS, but"));
+                .anyMatch(fault -> fault.is(FaultCode.CERTIFICATE_MISSING, host));
     }
 
-    /** Whether a load balancer reports that another service has it. All releases of edge use these words. */
+    /** Whether a load balancer reports that another service has it. */
     boolean isDeniedBy(Proxies.EdgeReport report) {
         return report.about().faults().stream()
-                .anyMatch(fault -> fault.reason().startsWith(service + " does not get " + claim() + ": "));
+                .anyMatch(fault -> 
+ fault.is(FaultCode.CLAIM_TAKEN, claim()) && fault.service().equals(Optional.of(service)));
     }
 }

@@ -15,6 +15,7 @@ import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.Steering;
 import io.slipway.scheduler.release.Release;
@@ -93,7 +94,7 @@ final class ReleaseRoutes {
 
     /** The answer to a dry run. */
     private record Plan(
-            boolean runsJobs, @Tree("[object]") JsonNode steps, List<ChangeView> changes, List<String> warnings) {}
+            boolean runsJobs, @Tree("[object]") JsonNode steps, List<ChangeView> changes, List<String> warnings, List<WarningView> codedWarnings) {}
 
     private final SchedulerApi scheduler;
 
@@ -126,7 +127,7 @@ final class ReleaseRoutes {
         Warnings warnings = Warnings.of(
                         requests, wanted.apps(), scheduler.snapshot().root())
                 .and(wanted.pods(), scheduler.snapshot().root());
-        return start.apply(wanted).thenApply(started -> warnings.on(answer(started), started.deployment()));
+        return start.apply(wanted).thenApply(started -> warnings.on(answer(started, warnings.with(started.deployment())), started.deployment()));
     }
 
     private static ReleaseRequest.Choices choices(Call call) {
@@ -149,17 +150,23 @@ final class ReleaseRoutes {
     }
 
     HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
+        return answer(started, List.of());
+    }
+
+    /** @param ofFields the warnings that are also in header fields */
+    private HttpResponse.Full answer(SchedulerApi.StartedRelease started, List<Warning> ofFields) {
+        List<WarningView> coded = WarningView.of(ofFields, started.coded());
         String id = started.release();
         List<ChangeView> changes = ChangeView.of(started.changes());
         return id == null
                 ? json(
                         200,
-                        new Plan(true, DeploymentJson.steps(started.deployment().steps()), changes, started.warnings()))
+                        new Plan(true, DeploymentJson.steps(started.deployment().steps()), changes, started.warnings(), coded))
                 : Answers.with(
                         json(
                                 201,
                                 ReleaseView.of(
-                                        find(scheduler.snapshot(), id), scheduler::urls, changes, started.warnings())),
+                                        find(scheduler.snapshot(), id), scheduler::urls, changes, started.warnings(), coded)),
                         "Location",
                         RESOURCE + "/" + id);
     }
@@ -187,7 +194,7 @@ final class ReleaseRoutes {
     }
 
     private HttpResponse.Full answer(Snapshot snapshot, int status, String id) {
-        return json(status, ReleaseView.of(find(snapshot, id), scheduler::urls, List.of(), List.of()));
+        return json(status, ReleaseView.of(find(snapshot, id), scheduler::urls, List.of(), List.of(), List.of()));
     }
 
     private static Release find(Snapshot snapshot, String id) {

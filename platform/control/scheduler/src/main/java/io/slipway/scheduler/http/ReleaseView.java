@@ -33,6 +33,7 @@ record ReleaseView(
         List<App> apps,
         Optional<List<ChangeView>> changes,
         Optional<List<String>> warnings,
+        Optional<List<WarningView>> codedWarnings,
         @JsonAnyGetter @Tree("ReleasePolicy") Map<String, JsonNode> policy) {
     record Problem(String kind, String message) {
         static Optional<Problem> of(ReleaseStatus.@Nullable Problem problem) {
@@ -67,12 +68,12 @@ record ReleaseView(
     }
 
     static ReleaseView of(Release release) {
-        return of(release, app -> List.of(), List.of(), List.of());
+        return of(release, app -> List.of(), List.of(), List.of(), List.of());
     }
 
     /** @param urls those of an app; only a live release shows them */
     static ReleaseView of(
-            Release release, Function<PathId, List<String>> urls, List<ChangeView> changes, List<String> warnings) {
+            Release release, Function<PathId, List<String>> urls, List<ChangeView> changes, List<String> warnings, List<WarningView> coded) {
         ReleaseStatus status = release.status();
         List<Job> jobs = status.jobs().stream()
                 .map(job -> new Job(
@@ -107,6 +108,7 @@ record ReleaseView(
                 apps,
                 unlessEmpty(changes),
                 unlessEmpty(warnings),
+                unlessEmpty(coded),
                 policy);
     }
 }

@@ -8,6 +8,8 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.UnknownField;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.app.ServiceNameOwners;
 import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.ArrayList;
@@ -18,9 +20,9 @@ import java.util.stream.Stream;
 final class Warnings {
     private static final int LIMIT = 20;
 
-    private final List<String> ofRequest;
+    private final List<Warning> ofRequest;
 
-    private Warnings(List<String> ofRequest) {
+    private Warnings(List<Warning> ofRequest) {
         this.ofRequest = ofRequest;
     }
 
@@ -68,19 +70,19 @@ final class Warnings {
     }
 
     private static Warnings warnings(AppRequests requests, List<String> withoutEffect, List<String> names) {
-        List<String> warnings = new ArrayList<>(requests.remarks());
+        List<Warning> warnings = new ArrayList<>(Warning.all(WarningCode.OTHER, requests.remarks()));
         for (UnknownField unknown : requests.unknown()) {
-            warnings.add(unknown.inWords());
+            warnings.add(new Warning(WarningCode.UNKNOWN_FIELD, unknown.inWords(), "", unknown.path()));
         }
-        warnings.addAll(withoutEffect);
-        warnings.addAll(names);
+        warnings.addAll(Warning.all(WarningCode.OTHER, withoutEffect));
+        warnings.addAll(Warning.all(WarningCode.OTHER, names));
         return new Warnings(List.copyOf(warnings));
     }
 
     /** With those for pods. */
     Warnings and(List<PodDefinition> pods, Group root) {
-        List<String> all = new ArrayList<>(ofRequest);
-        pods.forEach(pod -> all.addAll(of(pod, root)));
+        List<Warning> all = new ArrayList<>(ofRequest);
+        pods.forEach(pod -> all.addAll(Warning.all(WarningCode.OTHER, of(pod, root))));
         return new Warnings(all);
     }
 
@@ -96,8 +98,13 @@ final class Warnings {
 
     /** Adds these warnings and those of the deployment to the response. */
     HttpResponse.Full on(HttpResponse.Full response, SchedulerApi.Deployment deployment) {
-        List<String> warnings = new ArrayList<>(ofRequest);
-        warnings.addAll(deployment.remarks());
-        return response.withWarnings(warnings.subList(0, Math.min(LIMIT, warnings.size())));
+        return response.withWarnings(Warning.messages(with(deployment)));
+    }
+
+    /** The warnings that {@link #on} adds. */
+    List<Warning> with(SchedulerApi.Deployment deployment) {
+        return Stream.concat(ofRequest.stream(), deployment.warnings().stream())
+                .limit(LIMIT)
+                .toList();
     }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
-import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.runtime.codes.FixedWording;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ public record Failure(
             return this;
         }
         String why = instance.killReason();
-        return why == null || !why.startsWith(PreemptionNotice.PREFIX)
+        return why == null || !FixedWording.PREEMPTED.begins(why)
                 ? null
                 : new Failure(
                         app,

@@ -7,6 +7,8 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.DeploymentLifecycle;
@@ -111,8 +113,9 @@ public final class Deployer {
                 .check(proposal.changes(), scope.wipe(), options.review());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
         Deployment plan = Orphans.ending(plan(proposal, order), scope.orphans(), core);
-        List<String> remarks = Stream.concat(
-                        ofData.stream(), Remarks.on(scope.named(), proposal.index(), REMARKS_MAX).stream())
+        List<Warning> remarks = Stream.concat(
+                        Warning.all(WarningCode.DATA, ofData).stream(),
+                        Remarks.on(scope.named(), proposal.index(), REMARKS_MAX).stream())
                 .limit(REMARKS_MAX)
                 .toList();
         if (options.dryRun()) {
@@ -212,7 +215,7 @@ public final class Deployer {
         DeploymentLifecycle.begin(builder, proposal.change(), plan, answered);
     }
 
-    private SchedulerApi.Deployment view(Deployment deployment, Set<PathId> created, List<String> remarks) {
+    private SchedulerApi.Deployment view(Deployment deployment, Set<PathId> created, List<Warning> remarks) {
         return new SchedulerApi.Deployment(deployment.id(), version, deployment.describe(), created, remarks);
     }
 }

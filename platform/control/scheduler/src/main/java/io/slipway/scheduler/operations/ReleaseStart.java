@@ -12,6 +12,8 @@ import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.replication.Decision;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
@@ -95,11 +97,12 @@ public final class ReleaseStart {
         ReleasePolicy policy = checked(request, proposal, apps);
         List<PlannedJob> jobs = jobs(request, root, apps);
         check(jobs, options);
-        List<String> warnings = new ArrayList<>(target.warnings());
+        List<Warning> warnings = new ArrayList<>(Warning.all(WarningCode.IMAGE, target.warnings()));
         warnings.addAll(new HostCheck(core.root(), proposal.root(), request.ids(), proxies.edges())
                 .warnings(options.review(), request.choices().strict(), options.dryRun()));
-        warnings.addAll(
-                new DataChecks(core, builder.data().users(), proposal.root()).checkAbsent(changes, request.choices()));
+        warnings.addAll(Warning.all(
+                WarningCode.DATA,
+                new DataChecks(core, builder.data().users(), proposal.root()).checkAbsent(changes, request.choices())));
         SchedulerApi.Deployment deployment = StagedRequests.warned(
                 operations.release(request, target, options).reply(), policy, changes);
         String deploymentId = deployment.id();

@@ -8,6 +8,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.Task;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.scheduler.timeline.GroupTimeline;
@@ -199,19 +200,24 @@ public interface SchedulerApi {
      * @param version the version that changed apps and groups get
      * @param steps its steps
      * @param created the apps or the group that did not exist before
-     * @param remarks warnings about valid but probably unintended settings; their number is limited
+     * @param warnings about valid but probably unintended settings; their number is limited
      */
     record Deployment(
             @Nullable String id,
             Instant version,
             List<DeploymentInfo.Step> steps,
             Set<PathId> created,
-            List<String> remarks) {
+            List<Warning> warnings) {
         /** Copies the collections. */
         public Deployment {
             steps = List.copyOf(steps);
             created = Set.copyOf(created);
-            remarks = List.copyOf(remarks);
+            warnings = List.copyOf(warnings);
+        }
+
+        /** The sentences of its warnings. */
+        public List<String> remarks() {
+            return Warning.messages(warnings);
         }
 
         /** A deployment without remarks. */
@@ -226,10 +232,15 @@ public interface SchedulerApi {
      * @param release its id; null for a dry run
      * @param deployment its first deployment
      * @param changes one for each app of the request; empty in the answer to a repeated request
-     * @param warnings about its images and hosts
+     * @param coded the warnings about its images and hosts
      */
     record StartedRelease(
-            @Nullable String release, Deployment deployment, List<ReleaseChange> changes, List<String> warnings) {
+            @Nullable String release, Deployment deployment, List<ReleaseChange> changes, List<Warning> coded) {
+        /** The sentences of its warnings. */
+        public List<String> warnings() {
+            return Warning.messages(coded);
+        }
+
         /** The answer to a repeated request. */
         public StartedRelease(@Nullable String release, Deployment deployment) {
             this(release, deployment, List.of(), List.of());

@@ -10,6 +10,8 @@ import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
@@ -106,11 +108,11 @@ final class StagedRequests {
 
     /** Adds a warning for each app that the steps of a release do not protect. */
     static SchedulerApi.Deployment warned(SchedulerApi.Deployment made, ReleasePolicy policy, GroupChanges changes) {
-        List<String> remarks = new ArrayList<>(made.remarks());
+        List<Warning> remarks = new ArrayList<>(made.warnings());
         if (policy.staging() != null) {
             stopped(changes)
-                    .forEach(app -> remarks.add("the new version of " + app
-                            + " has 0 instances, so the app stops without steps or checks"));
+                    .forEach(app -> remarks.add(new Warning(WarningCode.OTHER, "the new version of " + app
+                            + " has 0 instances, so the app stops without steps or checks", app.toString(), "")));
         }
         return new SchedulerApi.Deployment(made.id(), made.version(), made.steps(), made.created(), remarks);
     }

@@ -1,19 +1,18 @@
 package io.slipway.scheduler.snapshot;
 
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.instance.Instance;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Names the way out for an update whose old instances fill the quota that its new ones wait for. Pure. */
 final class FullQuota {
-    private static final Pattern OF_QUOTA = Pattern.compile("role \\S+ is limited to |the quota of ");
-
     private FullQuota() {}
 
     /** Lists show only one sentence, so the advice goes into those about the quota. */
-    static List<String> withWayOut(RunSpec app, List<Instance> instances, List<String> reasons) {
+    static List<WaitReason> withWayOut(RunSpec app, List<Instance> instances, List<WaitReason> reasons) {
         boolean keepsOld = ReplaceRules.minServing(app) >= app.instances()
                 && !app.isResident()
                 && !app.isOnEveryNode()
@@ -24,7 +23,9 @@ final class FullQuota {
         String advice = "; the old instances count too, so raise the quota, or let a rolling update stop one"
                 + " first with upgradeStrategy.minimumHealthCapacity " + (app.instances() > 1 ? "0.5" : "0");
         return reasons.stream()
-                .map(reason -> keepsOld && OF_QUOTA.matcher(reason).find() ? reason + advice : reason)
+                .map(reason -> keepsOld && reason.code() == WaitCode.QUOTA
+                        ? reason.withMessage(reason.message() + advice)
+                        : reason)
                 .toList();
     }
 }

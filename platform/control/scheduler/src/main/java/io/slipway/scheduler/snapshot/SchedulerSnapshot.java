@@ -17,6 +17,8 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.deployment.Deployment;
@@ -224,8 +226,8 @@ public record SchedulerSnapshot(
 
     @Override
     public List<DeploymentInfo> deployments() {
-        Map<PathId, List<String>> waiting = new LinkedHashMap<>();
-        queue().forEach(item -> waiting.put(item.app().id(), item.reasonsInWords()));
+        Map<PathId, List<WaitReason>> waiting = new LinkedHashMap<>();
+        queue().forEach(item -> waiting.put(item.app().id(), item.waitReasons()));
         return active.stream()
                 .map(deployment -> new DeploymentInfo(
                         deployment.id(),
@@ -243,23 +245,26 @@ public record SchedulerSnapshot(
     }
 
     /** The deployment of a blue-green or canary release lasts as long as the release. */
-    private List<String> waitReasons(Deployment deployment, Map<PathId, List<String>> waiting) {
-        List<String> reasons = new ArrayList<>();
+    private List<WaitReason> waitReasons(Deployment deployment, Map<PathId, List<WaitReason>> waiting) {
+        List<WaitReason> reasons = new ArrayList<>();
         for (Release release : releases) {
             Stage stage = release.status().stage();
             if (release.status().awaitsJobs() && release.status().deployments().contains(deployment.id())) {
                 release.status()
                         .pendingJob()
-                        .ifPresent(job -> reasons.add("release " + release.id() + ": " + job.describe()));
+                        .ifPresent(job -> reasons.add(
+                                new WaitReason(WaitCode.RELEASE_JOB, "release " + release.id() + ": " + job.describe())));
             } else if (stage != null
                     && release.status().isStaged()
                     && release.status().deployments().contains(deployment.id())) {
-                reasons.add("release " + release.id() + " is " + stage.describe());
+                reasons.add(
+                        new WaitReason(WaitCode.RELEASE_STAGE, "release " + release.id() + " is " + stage.describe()));
             }
         }
         reasons.addAll(WaitReasons.deployment(deployment, instances, waiting));
         for (PathId app : obstacles.isEmpty() ? Set.<PathId>of() : deployment.affected()) {
-            obstaclesOf(instances.getOrDefault(app, List.of()), false).forEach(why -> reasons.add(app + ": " + why));
+            obstaclesOf(instances.getOrDefault(app, List.of()), false)
+                    .forEach(why -> reasons.add(new WaitReason(WaitCode.INSTANCE_HELD, app + ": " + why)));
         }
         return reasons;
     }

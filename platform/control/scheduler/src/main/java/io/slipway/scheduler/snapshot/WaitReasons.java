@@ -6,6 +6,8 @@ import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.placement.Rejection;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import io.slipway.scheduler.deployment.Action;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.ScaleRules;
@@ -30,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why apps and deployments wait, in sentences for users. The API has them as {@code reasonsInWords}. */
+/** Explains why apps and deployments wait. The API has the reasons as {@code waitReasons}. */
 final class WaitReasons {
     private static final int AGENTS_SHOWN = 3;
 
@@ -43,13 +45,15 @@ final class WaitReasons {
     private WaitReasons() {}
 
     /** Why an app in back-off is not launched for the time {@code left}, with its last failure. */
-    static List<String> delayed(Duration left, List<Failure> failures) {
-        return List.of("the next launch is in " + seconds(left) + ", because tasks of the app failed"
-                + failures.stream().findFirst().map(WaitReasons::lastFailure).orElse(""));
+    static List<WaitReason> delayed(Duration left, List<Failure> failures) {
+        return List.of(new WaitReason(
+                WaitCode.BACK_OFF,
+                "the next launch is in " + seconds(left) + ", because tasks of the app failed"
+                        + failures.stream().findFirst().map(WaitReasons::lastFailure).orElse("")));
     }
 
     /** Why an app that is not in back-off waits: first what must change, then why other agents do not help. */
-    static List<String> waiting(
+    static List<WaitReason> waiting(
             RunSpec app,
             List<Instance> instances,
             List<String> fullNodes,
@@ -59,46 +63,63 @@ final class WaitReasons {
         if (Duration.between(stats.since(), now).compareTo(FIRST_OFFER_WITHIN) < 0
                 && stats.processed() == 0
                 && fullNodes.isEmpty()) {
-            return List.of("waiting for offers, which were requested just now");
+            return List.of(
+                    new WaitReason(WaitCode.OFFERS_REQUESTED, "waiting for offers, which were requested just now"));
         }
-        List<String> sentences = new ArrayList<>(withheld.sentences(app));
+        List<WaitReason> reasons = new ArrayList<>(withheld.reasons(app));
         if (!fullNodes.isEmpty()) { // they may have nothing to offer, and other agents do not matter
-            sentences.removeAll(withheld.agents().values());
-            sentences.addAll(0, fullNodes);
-            return sentences;
+            reasons.removeIf(reason -> withheld.agents().containsValue(reason.message()));
+            reasons.addAll(0, WaitReason.all(WaitCode.INSTANCE_HELD, fullNodes));
+            return reasons;
         }
         List<OfferStats.Refusal> refusals = recent(stats, withheld, now);
-        for (OfferStats.Refusal refusal : refusals.subList(0, Math.min(AGENTS_SHOWN, refusals.size()))) {
-            refusal.rejections().forEach(rejection -> sentences.add(rejection.sentence()));
-        }
-        if (refusals.size() > AGENTS_SHOWN) {
-            sentences.add((refusals.size() - AGENTS_SHOWN) + " other agents do not fit either: " + summary(refusals));
-        }
-        usedByOwnInstance(app, instances, refusals).ifPresent(sentences::add);
+        reasons.addAll(rejected(app, refusals));
+        usedByOwnInstance(app, instances, refusals)
+                .ifPresent(why -> reasons.add(new WaitReason(WaitCode.OWN_PORT, why)));
         if (!refusals.stream().allMatch(WaitReasons::isOutsidePool)
                 && refusals.stream().allMatch(WaitReasons::isLasting)) {
             // Lists show only the first sentence, and what the master withholds would not fit either.
-            List<String> passing =
-                    sentences.stream().filter(withheld.roles()::containsValue).toList();
-            sentences.removeAll(passing);
-            sentences.addAll(passing);
+            List<WaitReason> passing =
+                    reasons.stream().filter(withheld.roles()::containsValue).toList();
+            reasons.removeAll(passing);
+            reasons.addAll(passing);
         }
         // An agent that takes no tasks may have nothing to do with this app.
         if (!refusals.isEmpty() && !awaitsWithheld(refusals, withheld)) {
-            sentences.removeAll(withheld.ofAgents());
-            sentences.addAll(withheld.ofAgents());
-            unmatched(app, refusals, withheld).ifPresent(lack -> sentences.set(0, lack + ": " + sentences.get(0)));
+            reasons.removeAll(withheld.ofAgents());
+            reasons.addAll(withheld.ofAgents());
+            unmatched(app, refusals, withheld).ifPresent(lack -> reasons.set(0, after(lack, reasons.get(0))));
         }
-        if (sentences.isEmpty() && !isOffered(stats, now)) {
-            sentences.add("there are no " + (stats.processed() == 0 ? "" : "more ") + "offers"
-                    + (app.scheduling().revocable()
-                            ? ": it is revocable, and no agent has idle CPUs and memory to lend"
-                            : ": no agent is connected, or none has free resources"));
+        if (reasons.isEmpty() && !isOffered(stats, now)) {
+            reasons.add(new WaitReason(
+                    WaitCode.NO_OFFERS,
+                    "there are no " + (stats.processed() == 0 ? "" : "more ") + "offers"
+                            + (app.scheduling().revocable()
+                                    ? ": it is revocable, and no agent has idle CPUs and memory to lend"
+                                    : ": no agent is connected, or none has free resources")));
         }
-        if (!sentences.isEmpty()) {
-            withheld.ofPublicAgents(app).ifPresent(sentences::add);
+        if (!reasons.isEmpty()) {
+            withheld.ofPublicAgents(app).ifPresent(why -> reasons.add(new WaitReason(WaitCode.PUBLIC_AGENTS, why)));
         }
-        return sentences.stream().distinct().toList();
+        return reasons.stream().distinct().toList();
+    }
+
+    private static List<WaitReason> rejected(RunSpec app, List<OfferStats.Refusal> refusals) {
+        List<WaitReason> reasons = new ArrayList<>();
+        refusals.stream()
+                .limit(AGENTS_SHOWN)
+                .flatMap(refusal -> refusal.rejections().stream())
+                .forEach(one -> reasons.add(new WaitReason(one.rule().code(app.role()), one.sentence())));
+        if (refusals.size() > AGENTS_SHOWN) {
+            reasons.add(new WaitReason(
+                    WaitCode.OTHER_AGENTS,
+                    (refusals.size() - AGENTS_SHOWN) + " other agents do not fit either: " + summary(refusals)));
+        }
+        return reasons;
+    }
+
+    private static WaitReason after(Object start, WaitReason reason) {
+        return reason.withMessage(start + ": " + reason.message());
     }
 
     /**
@@ -107,9 +128,9 @@ final class WaitReasons {
      *
      * @param ofMaster null if the master says nothing
      */
-    static List<String> withPreemption(
-            @Nullable String ofMaster, List<Instance> waiting, List<Failure> failures, List<String> others) {
-        Stream<String> preempted = failures.stream()
+    static List<WaitReason> withPreemption(
+            @Nullable String ofMaster, List<Instance> waiting, List<Failure> failures, List<WaitReason> others) {
+        Stream<WaitReason> preempted = failures.stream()
                 .filter(Failure::isPreemption)
                 .filter(failure -> InstanceId.ofTask(failure.taskId())
                         .filter(ref -> waiting.stream()
@@ -117,12 +138,14 @@ final class WaitReasons {
                                         one.id().equals(ref.instance()) && one.incarnation() == ref.incarnation() + 1))
                         .isPresent())
                 .limit(1)
-                .map(failure -> "a task had to leave " + failure.host() + ": " + failure.message());
+                .map(failure -> new WaitReason(
+                        WaitCode.PREEMPTED, "a task had to leave " + failure.host() + ": " + failure.message()));
         // Lists show only the first sentence, and the master does not know why offers did not fit.
-        Stream<String> first =
-                Stream.concat(Stream.ofNullable(ofMaster), others.stream().limit(1))
-                        .reduce((one, other) -> one + "; " + other)
-                        .stream();
+        Stream<WaitReason> first = Stream.concat(
+                        Stream.ofNullable(ofMaster).map(why -> new WaitReason(WaitCode.PREEMPTING, why)),
+                        others.stream().limit(1))
+                .reduce((one, other) -> other.withMessage(one.message() + "; " + other.message()))
+                .stream();
         return Stream.of(preempted, first, others.stream().skip(1))
                 .flatMap(some -> some)
                 .toList();
@@ -236,21 +259,21 @@ final class WaitReasons {
     }
 
     /** What a deployment currently waits for. */
-    static List<String> deployment(
-            Deployment deployment, Map<PathId, List<Instance>> instances, Map<PathId, List<String>> waiting) {
-        List<String> sentences = new ArrayList<>();
+    static List<WaitReason> deployment(
+            Deployment deployment, Map<PathId, List<Instance>> instances, Map<PathId, List<WaitReason>> waiting) {
+        List<WaitReason> reasons = new ArrayList<>();
         for (Action action : deployment.current()) {
             RunSpec app = deployment.after().get(action.app());
             List<Instance> present = instances.getOrDefault(action.app(), List.of());
             if (action.type() == ActionType.StopApplication) {
-                sentences.add(action.app() + ": waiting for " + present.size() + " tasks to end");
+                reasons.add(new WaitReason(
+                        WaitCode.INSTANCES_ENDING, action.app() + ": waiting for " + present.size() + " tasks to end"));
             } else if (app != null && action.type() != ActionType.StartApplication) {
-                sentences.add(action.app() + ": " + describe(app, present));
-                waiting.getOrDefault(action.app(), List.of())
-                        .forEach(sentence -> sentences.add(action.app() + ": " + sentence));
+                reasons.add(new WaitReason(WaitCode.INSTANCES_STARTING, action.app() + ": " + describe(app, present)));
+                waiting.getOrDefault(action.app(), List.of()).forEach(why -> reasons.add(after(action.app(), why)));
             }
         }
-        return sentences;
+        return reasons;
     }
 
     private static String describe(RunSpec app, List<Instance> present) {

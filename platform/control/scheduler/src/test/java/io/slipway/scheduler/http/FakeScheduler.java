@@ -22,6 +22,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskFailure;
 import io.slipway.marathonapi.VersionInfo;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.scheduler.group.Remarks;
 import io.slipway.scheduler.group.TreeIndex;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -292,7 +293,7 @@ final class FakeScheduler implements SchedulerApi {
         }
         root = changed;
         history.add(0, changed.withVersion(now));
-        List<String> remarks = Remarks.on(Set.of(app), TreeIndex.of(changed), 20);
+        List<Warning> remarks = Remarks.on(Set.of(app), TreeIndex.of(changed), 20);
         Deployment deployment = new Deployment("deployment-" + ++counter, now, steps, created, remarks);
         now = now.plusSeconds(1);
         return deployment;

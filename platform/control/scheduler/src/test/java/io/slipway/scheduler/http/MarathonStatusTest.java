@@ -12,6 +12,8 @@ import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.QueueItem;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +31,8 @@ class MarathonStatusTest extends MarathonApiCalls {
                         + "\"affectedPods\":[],\"steps\":[{\"actions\":[{\"action\":\"ScaleApplication\","
                         + "\"app\":\"/a\"}]}],\"currentActions\":[{\"action\":\"ScaleApplication\",\"app\":\"/a\","
                         + "\"readinessCheckResults\":[]}],\"currentStep\":1,\"totalSteps\":1,"
-                        + "\"reasonsInWords\":[\"/a waits for 1 of 2 instances\"]}]");
+                        + "\"reasonsInWords\":[\"/a waits for 1 of 2 instances\"],"
+                        + "\"waitReasons\":[{\"code\":\"instances-starting\",\"message\":\"/a waits for 1 of 2 instances\"}]}]");
         HttpResponse.Full reverted = send("DELETE", "/v2/deployments/d-1", "");
         assertThat(reverted.status()).isEqualTo(200);
         assertThat(reverted.text()).contains("\"deploymentId\":\"reverting\"");
@@ -67,7 +70,7 @@ class MarathonStatusTest extends MarathonApiCalls {
                 List.of(new DeploymentInfo.Step(List.of(action))),
                 List.of(action),
                 1,
-                List.of("/a waits for 1 of 2 instances"));
+                List.of(new WaitReason(WaitCode.INSTANCES_STARTING, "/a waits for 1 of 2 instances")));
     }
 
     @Test
@@ -95,7 +98,7 @@ class MarathonStatusTest extends MarathonApiCalls {
                         List.of(QueueItem.RejectReason.InsufficientCpus),
                         scheduler.now,
                         List.of(new QueueItem.Lack("cpus", "1", "0.5")))),
-                List.of("no agent has 1 cpu free; host has 0.5")));
+                List.of(new WaitReason(WaitCode.CPUS, "no agent has 1 cpu free; host has 0.5"))));
         JsonNode item =
                 body(get("/v2/queue?embed=lastUnusedOffers")).get("queue").get(0);
         assertThat(item.get("delay")).hasToString("{\"timeLeftSeconds\":2,\"overdue\":false}");

@@ -15,7 +15,7 @@ const MORE = 100;
 const OF_SERVICES = ['app-failing', 'autoscale-failing', 'volume-full'];
 
 /** The page that tells more, and the text of its link. */
-function page({ id, kind, subject, path, cause }) {
+function page({ id, kind, subject, path, code }) {
   if (kind === 'release-waiting') return [links.release(id.split(':').at(-1)), 'Open the release'];
   if (kind.startsWith('job-')) return [links.job(subject), 'Open the job'];
   if (kind.startsWith('plan-')) return [links.service(subject, 'deployments'), 'Open the plan'];
@@ -24,8 +24,8 @@ function page({ id, kind, subject, path, cause }) {
   if (kind === 'drain-waiting') return [links.node(subject), 'Open the node'];
   if (!path || !OF_SERVICES.includes(kind)) return ['/ui/system/health', 'Health'];
   if (kind === 'volume-full') return [links.service(subject, 'volumes'), 'Volumes'];
-  if (cause.includes('keep failing') && may.readFiles(subject)) return [links.service(subject, 'logs'), 'Read the log'];
-  if (cause.includes('cannot start')) return [links.service(subject, 'waiting'), 'Why it waits'];
+  if (code === 'crash-loop' && may.readFiles(subject)) return [links.service(subject, 'logs'), 'Read the log'];
+  if (code === 'cannot-start') return [links.service(subject, 'waiting'), 'Why it waits'];
   return [links.service(subject), 'Open the service'];
 }
 

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.route;
 
+import io.slipway.runtime.codes.FaultCode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,9 @@ final class Claims {
     private final Map<String, String> owners = new TreeMap<>();
     private final Map<String, String> contested = new TreeMap<>();
     private final Set<List<String>> taken = new HashSet<>();
-    private final Map<String, String> problems;
+    private final Map<String, Fault> problems;
 
-    Claims(Map<String, String> before, List<Route> routes, Map<String, String> problems) {
+    Claims(Map<String, String> before, List<Route> routes, Map<String, Fault> problems) {
         this.problems = problems;
         for (Route route : routes) {
             Stream.concat(Stream.of(port(route)), route.rules().stream().map(Route.Rule::toString))
@@ -37,7 +38,7 @@ final class Claims {
         problems.put(
                 route.service() + " does not get " + claim + ": " + owner
                         + " has it; it moves when that one is removed or gives it up",
-                version.id());
+                new Fault(FaultCode.CLAIM_TAKEN, version.id(), route.service(), claim));
         return false;
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.route;
 
+import io.slipway.runtime.codes.FaultCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +30,7 @@ public record RoutePlanner(
 
     /** @param apps in the order of their ids */
     public Routes plan(Routes before, List<App> apps) {
-        Map<String, String> problems = new HashMap<>();
+        Map<String, Fault> problems = new HashMap<>();
         List<Routes.Refused> refused = new ArrayList<>();
         Map<String, List<Wish>> wishes = new LinkedHashMap<>();
         Map<String, Wish> firstOfPort = new HashMap<>();
@@ -48,7 +49,7 @@ public record RoutePlanner(
                 problems.put(
                         (several ? "the version " + app.configuredAt() + " of " : "") + app.id() + " is left out: "
                                 + e.getMessage(),
-                        app.id());
+                        new Fault(FaultCode.LABELS_INVALID, app.id()));
                 refused.add(new Routes.Refused(app.id(), app.configuredAt(), String.valueOf(e.getMessage())));
             }
         }
@@ -133,14 +134,14 @@ public record RoutePlanner(
                 .toList();
     }
 
-    private int port(Route route, App version, Claims claims, Map<String, String> problems) {
+    private int port(Route route, App version, Claims claims, Map<String, Fault> problems) {
         if (route.port() == 0 || !claims.take(Claims.port(route), route, version)) {
             return 0;
         } else if (!free.test(route.port())) {
             problems.put(
                     route.service() + " does not get the port " + route.port()
                             + ": it is in use or not permitted on this machine; choose another",
-                    version.id());
+                    new Fault(FaultCode.PORT_UNUSABLE, version.id()));
             return 0;
         }
         return route.port();
@@ -148,7 +149,7 @@ public record RoutePlanner(
 
     /** A new leader has no results of checks at first. */
     private List<Route.Server> servers(
-            List<Wish> same, Set<String> servedBefore, Set<String> served, Map<String, String> problems) {
+            List<Wish> same, Set<String> servedBefore, Set<String> served, Map<String, Fault> problems) {
         List<Route.Server> ready = new ArrayList<>();
         List<Route.Server> lastResort = new ArrayList<>();
         for (Wish wish : same) {
@@ -182,7 +183,7 @@ public record RoutePlanner(
         return apps;
     }
 
-    private Optional<Route.Server> server(PortLabels labels, App.Task task, Map<String, String> problems) {
+    private Optional<Route.Server> server(PortLabels labels, App.Task task, Map<String, Fault> problems) {
         int port = labels.index() < task.ports().size() ? task.ports().get(labels.index()) : -1;
         int inside = labels.index() < task.containerPorts().size()
                 ? task.containerPorts().get(labels.index())
@@ -199,12 +200,14 @@ public record RoutePlanner(
             problems.put(
                     labels.app().id() + " has tasks without a host port for its port " + labels.index()
                             + "; give it a hostPort, such as 0",
-                    labels.app().id());
+                    new Fault(FaultCode.HOST_PORT_MISSING, labels.app().id()));
             return Optional.empty();
         }
         Optional<String> ip = resolver.apply(task.host());
         if (ip.isEmpty()) {
-            problems.put("the tasks on " + task.host() + " are left out: this machine cannot resolve that name", "");
+            problems.put(
+                    "the tasks on " + task.host() + " are left out: this machine cannot resolve that name",
+                    new Fault(FaultCode.HOST_UNRESOLVED, ""));
         }
         return ip.map(address -> new Route.Server(
                 task.id(), address, port, task.weight(), labels.app().responseTime()));

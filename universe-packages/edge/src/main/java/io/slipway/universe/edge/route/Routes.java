@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * All routes of a load balancer at one time.
  *
- * @param faults a sentence for each thing that is left out, with the id of its app; empty if it is of none
+ * @param faults what is left out, by its sentence
  * @param owners the service of each port, and of each host with its path
  * @param contested those of {@code owners} that another service wants too
  * @param served the tasks that have been ready
@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public record Routes(
         List<Route> all,
-        Map<String, String> faults,
+        Map<String, Fault> faults,
         Map<String, String> owners,
         Map<String, String> contested,
         Set<String> served,

@@ -117,7 +117,7 @@ class RoutePlannerTest {
                 .hasSize(2)
                 .contains(
                         "/another does not get shop.example: /web has it; it moves when that one is removed or gives it up");
-        assertThat(both.faults().values()).containsOnly("/another");
+        assertThat(both.faults().values()).extracting(Fault::app).containsOnly("/another");
         assertThat(plan(Routes.first(both.contested()), later, first)).isEqualTo(both);
         assertThat(plan(both, later).all().get(0).rules()).hasSize(2);
         assertThat(plan(NONE, app("/low", 80, "")).problems().get(0)).contains("the port 80: it is in use");

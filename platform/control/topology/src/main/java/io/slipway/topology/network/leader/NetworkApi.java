@@ -248,7 +248,9 @@ public final class NetworkApi {
         network.change(state -> change.applyTo(state, path, network.plan())).join();
         Explanations now = new Explanations(survey, Sight.ALL);
         warnings.addAll(change.remove() ? List.of() : now.misses(path, change.ports()));
-        warnings.addAll(network.peers().isEmpty() ? List.of() : survey.awaitPlan(now.agentsOf(path)));
+        if (!network.peers().isEmpty()) {
+            warnings.addAll(Survey.Lag.lines(survey.awaitPlan(now.agentsOf(path))));
+        }
         return status(request, warnings);
     }
 

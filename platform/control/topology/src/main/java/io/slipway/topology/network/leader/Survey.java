@@ -38,8 +38,19 @@ import java.util.stream.Stream;
  * @param routes finds the API of an agent by its id
  */
 record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<HttpHandler>>> routes, Clock clock) {
-    /** Ends the line about an agent that is slow, but has found no fault. */
-    static final String BUSY = "it has not applied the change yet";
+    /** @param busy whether the agent is only slow, and has found no fault */
+    record Lag(String host, String why, boolean busy) {
+        static Lag of(Answer answer) {
+            Optional<String> fault = answer.report().flatMap(report -> report.faults().stream().findFirst());
+            boolean busy = answer.report().isPresent() && fault.isEmpty();
+            return new Lag(
+                    answer.host(), busy ? "it has not applied the change yet" : fault.orElse(answer.failure()), busy);
+        }
+
+        static List<String> lines(List<Lag> all) {
+            return all.stream().map(one -> one.host + ": " + one.why).toList();
+        }
+    }
 
     private static final long ANSWER_SECONDS = 8;
     private static final Duration APPLY_LIMIT = Duration.ofSeconds(10);
@@ -143,9 +154,9 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
     }
 
     /** Waits until these agents have applied the present plan or cannot, and returns what is wrong. */
-    List<String> awaitPlan(List<AgentInfo> agents) {
+    List<Lag> awaitPlan(List<AgentInfo> agents) {
         List<AgentInfo> left = new ArrayList<>(agents);
-        Map<String, String> wrong = new TreeMap<>();
+        Map<String, Lag> wrong = new TreeMap<>();
         boolean unused = Retry.doubling(Duration.ofMillis(100), Duration.ofSeconds(1))
                 .within(clock, APPLY_LIMIT)
                 .poll(
@@ -153,13 +164,7 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
                             for (Answer answer : ask(List.copyOf(left), network.settings(), false, false)) {
                                 wrong.remove(answer.host());
                                 if (!isCurrent(answer)) {
-                                    wrong.put(
-                                            answer.host(),
-                                            answer.report()
-                                                    .map(report -> report.faults().stream()
-                                                            .findFirst()
-                                                            .orElse(BUSY))
-                                                    .orElse(answer.failure()));
+                                    wrong.put(answer.host(), Lag.of(answer));
                                 }
                                 if (isCurrent(answer) || answer.report().isEmpty()) {
                                     left.remove(answer.agent());
@@ -168,9 +173,7 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
                             return left.isEmpty();
                         },
                         done -> done);
-        return wrong.entrySet().stream()
-                .map(one -> one.getKey() + ": " + one.getValue())
-                .toList();
+        return List.copyOf(wrong.values());
     }
 
     boolean isCurrent(Answer answer) {

@@ -29,7 +29,8 @@ record Switches(Survey survey, ClusterNetwork network) {
         }
         if (next.teams() == TeamMode.CLOSED && before.teams() != TeamMode.CLOSED && !change.force()) {
             refuseIfAny(
-                    "teams stay open, because not all agents are ready; --force closes them anyway", faults(agents));
+                    "teams stay open, because not all agents are ready; --force closes them anyway",
+                    faults(agents, survey.awaitPlan(agents)));
             refuseIfAny(
                     "teams stay open, because these connections would be refused; share the services, or use --force",
                     new Explanations(survey, Sight.ALL)
@@ -42,19 +43,19 @@ record Switches(Survey survey, ClusterNetwork network) {
         if (Math.abs(next.teams().compareTo(before.teams())) > 1) {
             network.change(state -> state.with(state.settings().with(true, TeamMode.REPORT)))
                     .join();
-            List<String> unused = survey.awaitPlan(agents);
+            var unused = survey.awaitPlan(agents);
         }
         network.change(state -> state.with(state.settings().with(next.containers(), next.teams())))
                 .join();
         if (network.peers().isEmpty()) {
             return List.of();
         }
-        List<String> lagging = survey.awaitPlan(agents);
+        List<String> lagging = Survey.Lag.lines(survey.awaitPlan(agents));
         if (!next.containers()
                 && lagging.isEmpty()
                 && network.cluster().view().join().awaited().isEmpty()) {
             Upkeep.removeIfUnused(network, survey.ask(agents, next, false, false));
-            return survey.awaitPlan(agents);
+            return Survey.Lag.lines(survey.awaitPlan(agents));
         }
         return lagging;
     }
@@ -118,10 +119,12 @@ record Switches(Survey survey, ClusterNetwork network) {
                         .toList());
         network.change(state -> Survey.admitted(state.with(next.with(before.containers(), before.teams())), answers))
                 .join();
-        List<String> faults = faults(agents);
+        List<Survey.Lag> lags = survey.awaitPlan(agents);
+        List<String> faults = faults(agents, lags);
         if (!faults.isEmpty() && !change.force()) {
             if (!before.containers()
-                    && faults.stream().allMatch(fault -> fault.endsWith(Survey.BUSY))
+                    && !lags.isEmpty()
+                    && lags.stream().allMatch(Survey.Lag::busy)
                     && answers.stream()
                             .flatMap(one -> one.report().stream())
                             .allMatch(report -> report.containers() == 0)) {
@@ -134,9 +137,8 @@ record Switches(Survey survey, ClusterNetwork network) {
         }
     }
 
-    private List<String> faults(List<AgentInfo> agents) {
-        List<String> lagging = survey.awaitPlan(agents);
-        return !lagging.isEmpty() ? lagging : problems(survey.ask(agents, network.settings(), true, false));
+    private List<String> faults(List<AgentInfo> agents, List<Survey.Lag> lags) {
+        return !lags.isEmpty() ? Survey.Lag.lines(lags) : problems(survey.ask(agents, network.settings(), true, false));
     }
 
     private List<String> problems(List<Survey.Answer> answers) {

@@ -349,6 +349,7 @@ class NetworkApiTest implements Surroundings {
                                 now,
                                 null,
                                 null,
+                                false,
                                 null,
                                 List.of(),
                                 ports,

@@ -6,6 +6,7 @@ import io.slipway.json.Json;
 import io.slipway.universe.jenkins.pool.PoolStatus;
 import io.slipway.universe.jenkins.pool.Template;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The state of a pool as JSON. */
 final class StatusJson {
@@ -67,6 +68,7 @@ final class StatusJson {
         json.put("buildable", waiting.item().needsNode());
         json.put("served_by", waiting.servedBy());
         json.put("reason", waiting.reason());
+        Optional.ofNullable(waiting.waitsFor()).ifPresent(why -> json.put("code", why.code().text()));
     }
 
     static ObjectNode template(Template template, ObjectNode json) {

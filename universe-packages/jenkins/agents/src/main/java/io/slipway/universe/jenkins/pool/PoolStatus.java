@@ -1,5 +1,6 @@
 package io.slipway.universe.jenkins.pool;
 
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,18 @@ public record PoolStatus(
      *
      * @param label its label expression; empty for any node, null if unknown
      * @param servedBy the template that is used for it; null if there is none
-     * @param reason why it has no agent yet; null if one is free or starting
+     * @param waitsFor why it has no agent yet; null if one is free or starting
      */
     public record Waiting(
             QueueItem item,
             @Nullable String label,
             @Nullable String servedBy,
-            @Nullable String reason) {}
+            @Nullable WaitReason waitsFor) {
+        /** The sentence of {@code waitsFor}. */
+        public @Nullable String reason() {
+            return waitsFor == null ? null : waitsFor.message();
+        }
+    }
 
     /** @param problem why its agents fail; null if there is none */
     public record TemplateStatus(

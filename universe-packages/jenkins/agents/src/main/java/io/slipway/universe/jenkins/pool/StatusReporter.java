@@ -1,5 +1,7 @@
 package io.slipway.universe.jenkins.pool;
 
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,28 +48,33 @@ record StatusReporter(
             Controller controller, @Nullable BuildMatcher matcher, QueueItem item, Instant now) {
         LabelExpression label = controller.label(item);
         String served = matcher == null ? null : matcher.served.get(item.id());
-        String reason = matcher == null ? null : matcher.reasons.get(item.id());
-        if (matcher != null && reason == null) {
-            reason = shortage(agents.get(matcher.assigned.getOrDefault(item.id(), "")), now);
+        String own = matcher == null ? null : matcher.reasons.get(item.id());
+        WaitReason why = own == null ? null : new WaitReason(WaitCode.OTHER, own);
+        if (matcher != null && why == null) {
+            why = shortage(agents.get(matcher.assigned.getOrDefault(item.id(), "")), now);
         }
-        return new PoolStatus.Waiting(item, label == null ? null : label.text(), served, reason);
+        return new PoolStatus.Waiting(item, label == null ? null : label.text(), served, why);
     }
 
-    private @Nullable String shortage(@Nullable Agent agent, Instant now) {
+    private @Nullable WaitReason shortage(@Nullable Agent agent, Instant now) {
         if (agent == null || agent.task != Agent.Task.WANTED) {
             return null;
         }
         String size = oversized.get(agent.template);
         if (size != null) {
-            return "template '" + agent.template + "' " + size;
+            return new WaitReason(WaitCode.OTHER, "template '" + agent.template + "' " + size);
         }
         if (explained.containsKey(agent.name)) {
-            return explained.get(agent.name);
+            return new WaitReason(WaitCode.OTHER, explained.get(agent.name));
         }
         Template template = templates.get(agent.template);
-        return template == null || agent.created.plus(SHORTAGE_DELAY).isAfter(now)
-                ? null
-                : limited.getOrDefault(agent.template, "the cluster has no free resources for " + template.size());
+        if (template == null || agent.created.plus(SHORTAGE_DELAY).isAfter(now)) {
+            return null;
+        }
+        String quota = limited.get(agent.template);
+        return quota != null
+                ? new WaitReason(WaitCode.QUOTA, quota)
+                : new WaitReason(WaitCode.NO_OFFERS, "the cluster has no free resources for " + template.size());
     }
 
     private PoolStatus.TemplateStatus template(Template template, Instant now) {

@@ -1,5 +1,7 @@
 package io.slipway.universe.jenkins.http;
 
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.pool.PoolStatus;
 import io.slipway.universe.jenkins.pool.QueueItem;
@@ -45,7 +47,7 @@ public final class FakePool implements PoolAccess {
                         "ci",
                         true,
                         null,
-                        List.of(new PoolStatus.Waiting(item, "gpu", null, "no template has the label 'gpu'")))),
+                        List.of(new PoolStatus.Waiting(item, "gpu", null, new WaitReason(WaitCode.OTHER, "no template has the label 'gpu'"))))),
                 List.of(new PoolStatus.TemplateStatus(LINUX, 3, null)),
                 List.of(new PoolStatus.AgentStatus(
                         "slipway-linux-1",

@@ -34,7 +34,7 @@ class PoolApiTest {
                         "{\"controllers\":[{\"name\":\"ci\",\"url\":\"http://ci/\",\"reachable\":true,\"problem\":null,"
                                 + "\"queue\":[{\"id\":7,\"job\":\"build\",\"label\":\"gpu\",\"since\":\"2026-12-01T10:00:00Z\","
                                 + "\"why\":\"Therearenonodes\",\"buildable\":true,\"served_by\":null,"
-                                + "\"reason\":\"notemplatehasthelabel'gpu'\"}],\"contacted\":true}]")
+                                + "\"reason\":\"notemplatehasthelabel'gpu'\",\"code\":\"other\"}],\"contacted\":true}]")
                 .contains("\"labels\":[\"jdk17\",\"linux\"],\"cpus\":1.5,\"mem\":1024,\"disk\":0,\"minimum\":0,")
                 .contains("\"idle_minutes\":5.0,\"one_shot\":false")
                 .contains("\"running\":3,\"problem\":null")

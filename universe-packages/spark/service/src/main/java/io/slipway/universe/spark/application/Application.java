@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.application;
 
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.application.Executor.State;
 import java.util.ArrayList;
@@ -12,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** One application with its executors. Owner thread only. */
 final class Application {
     /** Why an application has ended whose driver does not respond. */
-    static final String SILENT = "its driver did not respond for " + Applications.SILENCE_MS / 1000 + " s";
+    static final String SILENT = FixedWording.DRIVER_SILENT.with(Applications.SILENCE_MS / 1000 + " s");
 
-    static final String REFUSED = "the cluster refuses its executors: ";
 
     /** Ended executors are kept so that the driver learns how they ended. */
     private static final int ENDED_KEPT = 50;
@@ -62,7 +62,7 @@ final class Application {
 
     /** A driver that was only silent may come back, for example after its machine was suspended. */
     boolean revive() {
-        if (ended.equals(SILENT)) {
+        if (FixedWording.DRIVER_SILENT.begins(ended)) {
             ended = "";
             endedMs = 0;
             version++;
@@ -197,7 +197,7 @@ final class Application {
     /** It goes on with the executors that it has; without any it ends. */
     void refuse(Executor executor, String why, long nowMs) {
         task(executor, State.ENDED, null, why, nowMs);
-        refusal = REFUSED + why;
+        refusal = FixedWording.EXECUTORS_REFUSED.with(why);
         notBeforeMs = nowMs + LONGEST_PAUSE_MS;
         if (live().isEmpty()) {
             end(refusal, nowMs);

@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.application;
 
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.universe.framework.Sharing;
 import java.util.List;
 
@@ -31,6 +32,6 @@ public record ApplicationView(
 
     /** Whether it has ended because a policy does not allow its executors. */
     public boolean isRefused() {
-        return ended.startsWith(Application.REFUSED);
+        return FixedWording.EXECUTORS_REFUSED.begins(ended);
     }
 }

@@ -1,0 +1,56 @@
+package io.slipway.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.SourceTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Wording may change in any release, so programs decide by codes. */
+class WordingTest {
+    private static final String SEARCH = "\\.(?:contains|startsWith|endsWith|indexOf|matches)\\(\\s*";
+    private static final String WORDS = "\"[^\"\\n]*[A-Za-z] [A-Za-z]";
+
+    /** A search for several words, or for a literal or a constant in a message. */
+    private static final Pattern READS_WORDS = Pattern.compile(SEARCH + WORDS
+            + "|Pattern\\.compile\\(\\s*\"[^\"\\n]*[a-z] [a-z]"
+            + "|\\b(?:getMessage|message|reason|cause|why|warning|fault|note)(?:\\(\\))?\\)?\\s*" + SEARCH
+            + "(?:\"[^\"\\n]*[A-Za-z]{3}|(?:\\w+\\.)?[A-Z][A-Z_]+\\b)");
+
+    /** They read what the JDK, the system, libraries and other programs say, files of users, or fixed texts of Mesos and Marathon. */
+    private static final String OF_OTHERS = """
+            AppRules Archives ArtifactException Bucket CassandraAccess Catalogue Certificate Connection ConnectorCall Devices
+            DiskFull EtcdServer FailoverTransport FastFailover HostSteps HttpServer Images InfluxApi JsonRows LogContract
+            MavenRepositories NetworkTransport NftPath OneShots OtlpReceiver Probe QueueReason RegistryProblems Restic
+            ResticShell SecretCertificates Sops Switchover Upgrade UrlTransport""";
+
+    /** They choose which lines of a log to show. */
+    private static final String OF_LOGS = "FailureReason LaterBuild";
+
+    /** They still read Slipway's own sentences. Add none. */
+    private static final String OF_SLIPWAY = """
+            BuildWait ComposeDeployment ErrorMessages FileCheck OneFile ServiceProgress Source VolumeCatalog WorkloadKind""";
+
+    @Test
+    void onlyFixedWordingReadsOurOwnSentences() throws IOException {
+        Set<String> readers = new TreeSet<>();
+        for (Path file : SourceTree.files(".java")) {
+            String path = file.toString();
+            if (path.contains("/src/main/java/io/slipway/")
+                    && !path.contains("platform/test/")
+                    && READS_WORDS.matcher(Files.readString(file)).find()) {
+                readers.add(file.getFileName().toString().replace(".java", ""));
+            }
+        }
+
+        assertThat(readers)
+                .as("the classes that search in sentences; use a code of io.slipway.runtime.codes instead")
+                .containsExactlyInAnyOrder(String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS, OF_SLIPWAY).split("\\s+"));
+    }
+
+}
