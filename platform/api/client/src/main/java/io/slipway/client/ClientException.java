@@ -92,7 +92,9 @@ public final class ClientException extends RuntimeException {
                 ? FixedWording.refusedFields(String.valueOf(getMessage()))
                 : body.get("refused").items().stream()
                         .map(one -> new RefusedField(
-                                one.get("id").text(""), one.get("field").text(""), one.get("wish").text("")))
+                                one.get("id").text(""),
+                                one.get("field").text(""),
+                                one.get("wish").text("")))
                         .toList();
     }
 

@@ -12,9 +12,12 @@ import java.util.List;
 public record Wait(String code, String message) {
     static List<Wait> in(Json holder, List<String> sentences) {
         return holder.get("waitReasons").isMissing()
-                ? sentences.stream().map(text -> new Wait(WaitCode.OTHER.text(), text)).toList()
+                ? sentences.stream()
+                        .map(text -> new Wait(WaitCode.OTHER.text(), text))
+                        .toList()
                 : holder.get("waitReasons").items().stream()
-                        .map(one -> new Wait(one.get("code").text(""), one.get("message").text("")))
+                        .map(one -> new Wait(
+                                one.get("code").text(""), one.get("message").text("")))
                         .toList();
     }
 

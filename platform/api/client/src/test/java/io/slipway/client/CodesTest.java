@@ -27,30 +27,39 @@ class CodesTest {
             507 | no                        | {}                                             | internal
             """)
     void everyRefusalHasACode(int status, String message, String body, String code) {
-        assertThat(ClientException.refused(status, message, json(body)).errorCode()).isEqualTo(code);
+        assertThat(ClientException.refused(status, message, json(body)).errorCode())
+                .isEqualTo(code);
     }
 
     @Test
     void aMissingResponseHasACode() {
-        assertThat(ClientException.unanswered(ClientException.Code.UNREACHABLE, "no", null).errorCode()).isEqualTo("unreachable");
+        assertThat(ClientException.unanswered(ClientException.Code.UNREACHABLE, "no", null)
+                        .errorCode())
+                .isEqualTo("unreachable");
     }
 
     @Test
     void refusedFieldsComeFromTheBodyOrFromTheWordsOfOlderMasters() {
-        String older = "the policy of /a refuses user, which wants root; networks[0], which wants the host. An admin allows that";
+        String older =
+                "the policy of /a refuses user, which wants root; networks[0], which wants the host. An admin allows that";
         Json body = json("{'refused':[{'id':'/a','field':'user','wish':'root'}]}");
 
-        assertThat(ClientException.refused(403, "reworded", body).refusedFields()).containsExactly(new RefusedField("/a", "user", "root"));
+        assertThat(ClientException.refused(403, "reworded", body).refusedFields())
+                .containsExactly(new RefusedField("/a", "user", "root"));
         assertThat(ClientException.refused(403, older, Json.MISSING).refusedFields())
-                .containsExactly(new RefusedField("/a", "user", "root"), new RefusedField("/a", "networks[0]", "the host"));
+                .containsExactly(
+                        new RefusedField("/a", "user", "root"), new RefusedField("/a", "networks[0]", "the host"));
     }
 
     @Test
     void reasonsAndWarningsOfOlderMastersGetCodes() {
-        assertThat(new QueueEntry(json("{'reasonsInWords':['a'],'waitReasons':[{'code':'cpus','message':'a'}]}")).waitReasons())
+        assertThat(new QueueEntry(json("{'reasonsInWords':['a'],'waitReasons':[{'code':'cpus','message':'a'}]}"))
+                        .waitReasons())
                 .containsExactly(new Wait("cpus", "a"));
-        assertThat(new QueueEntry(json("{'reasonsInWords':['a']}")).waitReasons()).containsExactly(new Wait("other", "a"));
-        assertThat(new ReleasePlan(json("{'warnings':['no edge routes h to /a: edge is not installed']}")).codedWarnings())
+        assertThat(new QueueEntry(json("{'reasonsInWords':['a']}")).waitReasons())
+                .containsExactly(new Wait("other", "a"));
+        assertThat(new ReleasePlan(json("{'warnings':['no edge routes h to /a: edge is not installed']}"))
+                        .codedWarnings())
                 .extracting(ReleasePlan.CodedWarning::code)
                 .containsExactly("edge-missing");
     }

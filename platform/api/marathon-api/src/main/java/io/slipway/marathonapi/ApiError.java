@@ -133,7 +133,6 @@ public class ApiError extends RuntimeException implements CodedFailure {
         return new ApiError(403, message, body);
     }
 
-
     /** 403: the maximum number of deployments is running. */
     public static ApiError tooManyDeployments(int limit) {
         return new ApiError(

@@ -142,18 +142,27 @@ class TaskJsonTest {
                 List.of(new WaitReason(WaitCode.NO_OFFERS, "waits")));
 
         assertThat(text(DeploymentJson.write(deployment)))
-                .isEqualTo("{'id':'d','version':'T1','affectedApps':['/a'],'affectedPods':['/p'],'steps':["
-                        + "{'actions':[{'action':'StartPod','pod':'/p'}]},{'actions':[{'action':'ScalePod','pod':'/p'},"
-                        + "{'action':'RestartApplication','app':'/a'}]}],'currentActions':[{"
-                        + "'action':'RestartApplication','app':'/a','readinessCheckResults':[{'name':'check',"
-                        + "'taskId':'t','ready':true,'lastResponse':{'status':200,'contentType':'text/plain',"
-                        + "'body':'ok'}},{'name':'check','taskId':'u','ready':false}]}],'currentStep':2,"
-                        + "'totalSteps':2,'reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
+                .isEqualTo(
+                        "{'id':'d','version':'T1','affectedApps':['/a'],'affectedPods':['/p'],'steps':["
+                                + "{'actions':[{'action':'StartPod','pod':'/p'}]},{'actions':[{'action':'ScalePod','pod':'/p'},"
+                                + "{'action':'RestartApplication','app':'/a'}]}],'currentActions':[{"
+                                + "'action':'RestartApplication','app':'/a','readinessCheckResults':[{'name':'check',"
+                                + "'taskId':'t','ready':true,'lastResponse':{'status':200,'contentType':'text/plain',"
+                                + "'body':'ok'}},{'name':'check','taskId':'u','ready':false}]}],'currentStep':2,"
+                                + "'totalSteps':2,'reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
     }
 
     private static QueueItem queued(RunSpec spec, Duration timeLeft, OffersSummary summary) {
         UnusedOffer unused = new UnusedOffer("o", "s", "h", List.of(RejectReason.InsufficientCpus), T2, List.of());
-        return new QueueItem(spec, 2, timeLeft, false, T1, summary, List.of(unused), List.of(new WaitReason(WaitCode.NO_OFFERS, "waits")));
+        return new QueueItem(
+                spec,
+                2,
+                timeLeft,
+                false,
+                T1,
+                summary,
+                List.of(unused),
+                List.of(new WaitReason(WaitCode.NO_OFFERS, "waits")));
     }
 
     @Test
@@ -168,13 +177,15 @@ class TaskJsonTest {
                 List.of(new Rejects(RejectReason.UnfulfilledRole, 3, 4)));
 
         assertThat(text(QueueJson.write(queued(app, Duration.ofMillis(1001), summary), true)))
-                .isEqualTo("{'count':2,'delay':{'timeLeftSeconds':2,'overdue':false},'since':'T1',"
-                        + "'processedOffersSummary':{'processedOffersCount':5,'unusedOffersCount':4,"
-                        + "'lastUnusedOfferAt':'T3','lastUsedOfferAt':'T4','rejectSummaryLastOffers':[{"
-                        + "'reason':'InsufficientCpus','declined':1,'processed':2}],'rejectSummaryLaunchAttempt':[{"
-                        + "'reason':'UnfulfilledRole','declined':3,'processed':4}]},'lastUnusedOffers':[{'offer':{"
-                        + "'id':'o','hostname':'h','agentId':'s'},'reason':['InsufficientCpus'],'timestamp':'T2'}],"
-                        + "'app':" + text(AppJson.write(app)) + ",'role':'r','reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
+                .isEqualTo(
+                        "{'count':2,'delay':{'timeLeftSeconds':2,'overdue':false},'since':'T1',"
+                                + "'processedOffersSummary':{'processedOffersCount':5,'unusedOffersCount':4,"
+                                + "'lastUnusedOfferAt':'T3','lastUsedOfferAt':'T4','rejectSummaryLastOffers':[{"
+                                + "'reason':'InsufficientCpus','declined':1,'processed':2}],'rejectSummaryLaunchAttempt':[{"
+                                + "'reason':'UnfulfilledRole','declined':3,'processed':4}]},'lastUnusedOffers':[{'offer':{"
+                                + "'id':'o','hostname':'h','agentId':'s'},'reason':['InsufficientCpus'],'timestamp':'T2'}],"
+                                + "'app':" + text(AppJson.write(app))
+                                + ",'role':'r','reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
     }
 
     @Test
@@ -183,9 +194,11 @@ class TaskJsonTest {
         OffersSummary summary = new OffersSummary(0, 0, null, null, List.of(), List.of());
 
         assertThat(text(QueueJson.write(queued(pod, Duration.ofSeconds(1), summary), false)))
-                .isEqualTo("{'count':2,'delay':{'timeLeftSeconds':1,'overdue':false},'since':'T1',"
-                        + "'processedOffersSummary':{'processedOffersCount':0,'unusedOffersCount':0,"
-                        + "'rejectSummaryLastOffers':[],'rejectSummaryLaunchAttempt':[]},'pod':"
-                        + text(PodJson.write(pod)) + ",'role':'*','reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
+                .isEqualTo(
+                        "{'count':2,'delay':{'timeLeftSeconds':1,'overdue':false},'since':'T1',"
+                                + "'processedOffersSummary':{'processedOffersCount':0,'unusedOffersCount':0,"
+                                + "'rejectSummaryLastOffers':[],'rejectSummaryLaunchAttempt':[]},'pod':"
+                                + text(PodJson.write(pod))
+                                + ",'role':'*','reasonsInWords':['waits'],'waitReasons':[{'code':'no-offers','message':'waits'}]}");
     }
 }

@@ -33,7 +33,7 @@ class AdmissionTest {
         assertThat(refused.headers().first("Retry-After")).contains("1");
         assertThat(refused.text())
                 .isEqualTo("{\"message\":\"2 requests are already in progress: nothing was done, try again in a"
-                        + " moment\"}");
+                        + " moment\",\"code\":\"overloaded\"}");
         assertThat(waiting).hasSize(2);
         assertThat(metrics.counted("http.requests.refused")).isEqualTo(1);
 

@@ -72,6 +72,6 @@ class FramingTest {
     @Test
     void quotesMessagesAsJson() {
         assertThat(HttpResponse.message(400, "a \"b\" \\ \n ü \uD83D\uDE00").text())
-                .isEqualTo("{\"message\":\"a \\\"b\\\" \\\\ \\u000a ü \\ud83d\\ude00\"}");
+                .isEqualTo("{\"message\":\"a \\\"b\\\" \\\\ \\u000a ü \\ud83d\\ude00\",\"code\":\"bad-request\"}");
     }
 }

@@ -53,7 +53,8 @@ class RouterTest {
         HttpResponse.Full answer = ask(marathon, "GET", path);
 
         assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.text()).isEqualTo("{\"message\":\"there is no route for GET " + path + "\"}");
+        assertThat(answer.text())
+                .isEqualTo("{\"message\":\"there is no route for GET " + path + "\",\"code\":\"not-found\"}");
         assertThat(answer.headers().first("content-type")).contains("application/json");
     }
 

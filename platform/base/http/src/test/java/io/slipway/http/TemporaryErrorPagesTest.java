@@ -37,13 +37,16 @@ class TemporaryErrorPagesTest {
             strings = {"application/json", "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2", "*/*", "text/plain"})
     @ParameterizedTest
     void programsGetJson(String accept) {
-        assertThat(ask("GET", accept, HttpResponse.message(503, "no")).text()).isEqualTo("{\"message\":\"no\"}");
+        assertThat(ask("GET", accept, HttpResponse.message(503, "no")).text())
+                .isEqualTo("{\"message\":\"no\",\"code\":\"unavailable\"}");
     }
 
     @Test
     void doesNotChangeOtherErrors() {
-        assertThat(ask("GET", BROWSER, HttpResponse.message(404, "no")).text()).isEqualTo("{\"message\":\"no\"}");
-        assertThat(ask("POST", BROWSER, HttpResponse.message(503, "no")).text()).isEqualTo("{\"message\":\"no\"}");
+        assertThat(ask("GET", BROWSER, HttpResponse.message(404, "no")).text())
+                .isEqualTo("{\"message\":\"no\",\"code\":\"not-found\"}");
+        assertThat(ask("POST", BROWSER, HttpResponse.message(503, "no")).text())
+                .isEqualTo("{\"message\":\"no\",\"code\":\"unavailable\"}");
         assertThat(ask("GET", BROWSER, HttpResponse.json(503, "{\"a\":1}")).text())
                 .isEqualTo("{\"a\":1}");
     }

@@ -300,7 +300,5 @@ public final class Admission {
         public void leading(AdmissionState book) {
             leaderships.incrementAndGet();
         }
-
-
     }
 }

@@ -110,5 +110,4 @@ public final class BackupsApi implements HttpHandler {
     private static HttpResponse json(int status, Object body) {
         return HttpResponse.json(status, JsonCodec.PLAIN.tree(body).toString());
     }
-
 }

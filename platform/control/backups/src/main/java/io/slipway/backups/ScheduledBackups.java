@@ -348,6 +348,5 @@ public final class ScheduledBackups {
             requested = false;
             running = false;
         }
-
     }
 }

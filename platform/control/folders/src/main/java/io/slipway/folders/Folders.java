@@ -140,6 +140,5 @@ public final class Folders {
         public void following() {
             left.clear();
         }
-
     }
 }

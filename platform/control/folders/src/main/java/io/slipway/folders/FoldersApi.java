@@ -77,8 +77,7 @@ public final class FoldersApi implements HttpHandler {
 
     private final Folders folders;
     private final Function<HttpRequest, String> users;
-    private final Router router = ROUTES.router(this)
-            .onFailure(JsonException.class, HttpError::invalidBody);
+    private final Router router = ROUTES.router(this).onFailure(JsonException.class, HttpError::invalidBody);
 
     private record Listing(List<FolderRow> folders) {}
 
@@ -209,5 +208,4 @@ public final class FoldersApi implements HttpHandler {
                 entry.applied(),
                 state);
     }
-
 }

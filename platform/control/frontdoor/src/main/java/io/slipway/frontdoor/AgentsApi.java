@@ -84,9 +84,8 @@ public record AgentsApi(
 
     private static final String PREFIX = "/agent/";
 
-    private static final HttpHandler NO_AGENT = request -> CompletableFuture.completedFuture(
-            HttpResponse.error(
-                    404, ErrorCode.AGENT_UNKNOWN, "there is no agent with this id; /mesos/slaves lists all agents"));
+    private static final HttpHandler NO_AGENT = request -> CompletableFuture.completedFuture(HttpResponse.error(
+            404, ErrorCode.AGENT_UNKNOWN, "there is no agent with this id; /mesos/slaves lists all agents"));
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
@@ -126,8 +125,7 @@ public record AgentsApi(
                                     .collect(Collectors.toSet()));
                             request.attached(CallerRights.class).ifPresent(rights -> rights.checkExec(used.get()));
                         } catch (Unauthorized refused) {
-                            return CompletableFuture.completedStage(
-                                    HttpResponse.error(
+                            return CompletableFuture.completedStage(HttpResponse.error(
                                     403, ErrorCode.POLICY_REFUSED, String.valueOf(refused.getMessage())));
                         } catch (ApiError refused) {
                             return CompletableFuture.completedStage(Routes.answerTo(refused));

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionStage;
 /** Sends each request to the first handler whose prefix fits its path. Thread-safe once all handlers are added. */
 public final class PrefixRouter implements HttpHandler {
     /** Answers where nothing is served. */
-    public static final HttpHandler NOT_FOUND = request -> CompletableFuture.completedFuture(HttpResponse.message(
-            404, "nothing is served here; see / for what is, such as /v2/apps and /mesos/state"));
+    public static final HttpHandler NOT_FOUND = request -> CompletableFuture.completedFuture(
+            HttpResponse.message(404, "nothing is served here; see / for what is, such as /v2/apps and /mesos/state"));
 
     private final List<Route> routes = new ArrayList<>();
 

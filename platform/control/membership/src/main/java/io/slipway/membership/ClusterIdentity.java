@@ -1,8 +1,8 @@
 package io.slipway.membership;
 
 import io.slipway.http.HttpHandler;
-import io.slipway.http.RetryResponses;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.RetryResponses;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

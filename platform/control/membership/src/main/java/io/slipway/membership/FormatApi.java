@@ -95,5 +95,4 @@ public final class FormatApi implements HttpHandler {
                         + (shown < problems.size() ? "; and " + (problems.size() - shown) + " more" : "")
                         + ". Nothing was changed.");
     }
-
 }

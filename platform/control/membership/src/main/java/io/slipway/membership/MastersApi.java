@@ -312,7 +312,6 @@ public final class MastersApi implements HttpHandler {
         return HttpResponse.message(cause instanceof ConfigException ? 409 : 503, why);
     }
 
-
     private static CompletionStage<HttpResponse> refuse(int status, String why) {
         return CompletableFuture.completedFuture(HttpResponse.message(status, why));
     }

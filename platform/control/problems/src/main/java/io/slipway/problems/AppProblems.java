@@ -206,7 +206,9 @@ record AppProblems(
     private static Optional<Finding> broken(AppState app) {
         return Stream.concat(
                         app.in(InstanceState.UNHEALTHY).stream()
-                                .map(one -> after(UNHEALTHY, problem(app, ProblemCode.HEALTH_CHECK_FAILS, failedCheck(one), "show"))),
+                                .map(one -> after(
+                                        UNHEALTHY,
+                                        problem(app, ProblemCode.HEALTH_CHECK_FAILS, failedCheck(one), "show"))),
                         app.in(InstanceState.UNREACHABLE).stream()
                                 .filter(one -> app.lacksInstances())
                                 .map(one -> unreachable(app, one)))
@@ -217,7 +219,11 @@ record AppProblems(
     private static Finding unreachable(AppState app, Instance instance) {
         return after(
                 instance.condition().isUnreachable() ? UNHEALTHY : Duration.ZERO,
-                problem(app, ProblemCode.NODE_UNREACHABLE, "node " + instance.placed().hostname() + " is unreachable", "show"));
+                problem(
+                        app,
+                        ProblemCode.NODE_UNREACHABLE,
+                        "node " + instance.placed().hostname() + " is unreachable",
+                        "show"));
     }
 
     private static String failedCheck(Instance instance) {
@@ -256,7 +262,8 @@ record AppProblems(
                 .count();
         return stable >= app.expected() && app.count(InstanceState.WAITING) + app.count(InstanceState.STARTING) == 0
                 ? Optional.empty()
-                : Optional.of(problem(app, ProblemCode.RECOVERING, "it has not recovered yet" + lastFailure(app), "show"))
+                : Optional.of(problem(
+                                app, ProblemCode.RECOVERING, "it has not recovered yet" + lastFailure(app), "show"))
                         .filter(open)
                         .map(problem -> after(Duration.ZERO, problem));
     }

@@ -141,6 +141,5 @@ public final class ClusterProblems {
         public void following() {
             stop();
         }
-
     }
 }

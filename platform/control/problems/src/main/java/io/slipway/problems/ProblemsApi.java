@@ -80,7 +80,9 @@ public final class ProblemsApi implements HttpHandler {
                 .toList();
         List<Problem> shown = seen.stream()
                 .limit(limit.map(Integer::parseInt).orElse(seen.size()))
-                .map(problem -> new Incident(problem, effects.getOrDefault(problem.id(), List.of())).summary().shown())
+                .map(problem -> new Incident(problem, effects.getOrDefault(problem.id(), List.of()))
+                        .summary()
+                        .shown())
                 .toList();
         return HttpResponse.json(200, Page.CODEC.bytes(new Page(shown, seen.size(), list.unchecked(), list.at())));
     }

@@ -17,8 +17,8 @@ final class RegistryProblems {
     private static final Duration DELAY = Duration.ofSeconds(20);
 
     /** The words in which container engines blame the registry or the way to it. */
-    private static final Pattern FAILURE = Pattern.compile(
-            "dial tcp[^;\"]*|TLS handshake timeout|Client.Timeout exceeded|x509: [^;\"]*"
+    private static final Pattern FAILURE =
+            Pattern.compile("dial tcp[^;\"]*|TLS handshake timeout|Client.Timeout exceeded|x509: [^;\"]*"
                     + "|context deadline exceeded|toomanyrequests|429 Too Many Requests"
                     + "|500 Internal Server Error|502 Bad Gateway|503 Service Unavailable|504 Gateway Time-?out");
 
@@ -26,12 +26,13 @@ final class RegistryProblems {
 
     private record Pull(Problem app, String image, String failure) {
         static Optional<Pull> of(Problem problem) {
-            return FixedWording.failedPull(problem.cause()).flatMap(pull -> FAILURE.matcher(pull.cause())
-                    .results()
-                    .map(MatchResult::group)
-                    .findFirst()
-                    .or(pull::stall)
-                    .map(failure -> new Pull(problem, pull.image(), failure)));
+            return FixedWording.failedPull(problem.cause())
+                    .flatMap(pull -> FAILURE.matcher(pull.cause())
+                            .results()
+                            .map(MatchResult::group)
+                            .findFirst()
+                            .or(pull::stall)
+                            .map(failure -> new Pull(problem, pull.image(), failure)));
         }
 
         String registry() {

@@ -85,8 +85,11 @@ class DrainTest {
 
     @Test
     void waitReasonsStartWithOffersThatTheMasterWithholds() {
-        cluster.master.reasons =
-                Map.of("*", new SchedulerGateway.Withheld("3 agents are offered to framework hoard, for 49 s", false), "slave_public", new SchedulerGateway.Withheld("not of interest", false));
+        cluster.master.reasons = Map.of(
+                "*",
+                new SchedulerGateway.Withheld("3 agents are offered to framework hoard, for 49 s", false),
+                "slave_public",
+                new SchedulerGateway.Withheld("not of interest", false));
         cluster.put("/big", "{'cmd':'sleep 100','cpus':3,'mem':32}");
         cluster.advance(Duration.ofSeconds(5));
         assertThat(reasons())

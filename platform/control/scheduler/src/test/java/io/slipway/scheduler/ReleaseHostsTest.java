@@ -96,7 +96,12 @@ class ReleaseHostsTest {
         releases.live(WEB);
         Proxies.Fault older = new Proxies.Fault("/web", "shop.test redirects to HTTPS, but has no certificate", false);
         Proxies.Fault coded = new Proxies.Fault(
-                "/web", "in any words", false, Optional.of("certificate-missing"), Optional.empty(), Optional.of("shop.test"));
+                "/web",
+                "in any words",
+                false,
+                Optional.of("certificate-missing"),
+                Optional.empty(),
+                Optional.of("shop.test"));
         for (List<Proxies.Fault> reported : List.of(List.of(older), List.<Proxies.Fault>of(), List.of(coded))) {
             faults = reported;
             cluster.advance(Duration.ofSeconds(1));
@@ -132,7 +137,8 @@ class ReleaseHostsTest {
         "HAPROXY_GROUP,HA_PROXY_GROUP,no label HAPROXY_GROUP,HOST_UNSERVED",
         "/web,/preview,while /web has it,HOST_REFUSED"
     })
-    void warnsOfAHostThatWouldNotLeadToTheAppAndRefusesItIfStrict(String right, String wrong, String why, WarningCode code) {
+    void warnsOfAHostThatWouldNotLeadToTheAppAndRefusesItIfStrict(
+            String right, String wrong, String why, WarningCode code) {
         startEdge();
         assertThat(releases.live(WEB).warnings()).isEmpty();
         String app = WEB.replace(right, wrong);
@@ -143,7 +149,9 @@ class ReleaseHostsTest {
                 .doesNotContain("refused");
         releases.choices = STRICT;
         assertThat(releases.dryRun(app).warnings()).singleElement().asString().contains(why, "would be refused");
-        assertThat(releases.dryRun(app).coded()).extracting(Warning::code, Warning::subject).containsExactly(tuple(code, "shop.test"));
+        assertThat(releases.dryRun(app).coded())
+                .extracting(Warning::code, Warning::subject)
+                .containsExactly(tuple(code, "shop.test"));
         assertThatThrownBy(() -> releases.start("'strategy':'canary',", app)).hasMessageContaining(why);
         releases.live(app.replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',"));
     }

@@ -2,10 +2,10 @@ package io.slipway.node.master;
 
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.RetryResponses;
 import io.slipway.master.view.MasterView;
 import io.slipway.membership.ClusterIdentity;
 import io.slipway.membership.LeaderLocation;
-import io.slipway.http.RetryResponses;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.overview.volumes.VolumeRecovery;
 import io.slipway.runtime.files.WholeFile;

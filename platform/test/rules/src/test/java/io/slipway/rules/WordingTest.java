@@ -50,7 +50,7 @@ class WordingTest {
 
         assertThat(readers)
                 .as("the classes that search in sentences; use a code of io.slipway.runtime.codes instead")
-                .containsExactlyInAnyOrder(String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS, OF_SLIPWAY).split("\\s+"));
+                .containsExactlyInAnyOrder(String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS, OF_SLIPWAY)
+                        .split("\\s+"));
     }
-
 }

@@ -105,7 +105,6 @@ final class Edge {
         return all;
     }
 
-
     List<Routes.Refused> refused() {
         return routes.refused();
     }
@@ -162,7 +161,9 @@ final class Edge {
                     routes.all());
             serves = true;
         } catch (IOException e) {
-            own.put("HAProxy does not have the present routes: " + e.getMessage(), new Fault(FaultCode.NOT_APPLIED, ""));
+            own.put(
+                    "HAProxy does not have the present routes: " + e.getMessage(),
+                    new Fault(FaultCode.NOT_APPLIED, ""));
         }
         Stream.concat(routes.problems().stream(), own.keySet().stream())
                 .filter(problem -> !state.problems().contains(problem))

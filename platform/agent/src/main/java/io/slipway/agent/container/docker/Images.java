@@ -122,8 +122,7 @@ final class Images {
             }
         } catch (IOException e) {
             String noBundle = bundled == null ? "" : "; the masters did not send it from an imported bundle either";
-            throw new LaunchException(
-                    FixedWording.CANNOT_PULL.with(wanted + ": " + e.getMessage() + noBundle), e);
+            throw new LaunchException(FixedWording.CANNOT_PULL.with(wanted + ": " + e.getMessage() + noBundle), e);
         }
     }
 
@@ -220,8 +219,9 @@ final class Images {
                     stepNanos = clock.nanoTime();
                 } else if (clock.nanoTime() - stepNanos > settings.pullStall().toNanos()) {
                     throw new EngineException(
-                            0, 
-                            FixedWording.PULL_STALLED.with(settings.pullStall().toSeconds() + " s, " + progress.words()),
+                            0,
+                            FixedWording.PULL_STALLED.with(
+                                    settings.pullStall().toSeconds() + " s, " + progress.words()),
                             null);
                 }
             } while (!endsSoon(pull));

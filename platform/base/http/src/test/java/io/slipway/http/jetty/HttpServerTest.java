@@ -148,7 +148,7 @@ class HttpServerTest {
         handler.set(request -> CompletableFuture.completedFuture(HttpResponse.message(503, "it starts")));
         HttpRequest browser = HttpRequest.of("GET", "/", Headers.of("Accept", "text/html,*/*"), new byte[0]);
         assertThat(send(browser).text()).contains("<p>it starts</p>");
-        assertThat(send(HttpRequest.get("/")).text()).isEqualTo("{\"message\":\"it starts\"}");
+        assertThat(send(HttpRequest.get("/")).text()).isEqualTo("{\"message\":\"it starts\",\"code\":\"unavailable\"}");
     }
 
     @Test
@@ -169,7 +169,9 @@ class HttpServerTest {
 
         assertThat(fits.text()).isEqualTo("length 1000");
         assertThat(tooLong.status()).isEqualTo(413);
-        assertThat(tooLong.text()).isEqualTo("{\"message\":\"the request body exceeds the maximum of 1000 bytes\"}");
+        assertThat(tooLong.text())
+                .isEqualTo(
+                        "{\"message\":\"the request body exceeds the maximum of 1000 bytes\",\"code\":\"too-large\"}");
     }
 
     @Test

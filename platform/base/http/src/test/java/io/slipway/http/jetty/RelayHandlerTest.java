@@ -124,8 +124,8 @@ class RelayHandlerTest {
         HttpResponse.Full answer = ask(HttpRequest.get("/s/a"));
         assertThat(answer.status()).isEqualTo(502);
         assertThat(answer.text())
-                .isEqualTo(
-                        "{\"message\":\"the service at " + target + " did not respond: it refused the connection\"}");
+                .isEqualTo("{\"message\":\"the service at " + target
+                        + " did not respond: it refused the connection\",\"code\":\"bad-gateway\"}");
     }
 
     /** Neither the limit for bodies nor the one for slow readers applies to proxied requests. */

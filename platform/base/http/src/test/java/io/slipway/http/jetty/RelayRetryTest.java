@@ -172,7 +172,7 @@ class RelayRetryTest {
         assertThat(answer.status()).isEqualTo(502);
         assertThat(answer.text())
                 .isEqualTo("{\"message\":\"the service at " + last + " did not respond: it refused the connection;"
-                        + " 2 others did not respond either\"}");
+                        + " 2 others did not respond either\",\"code\":\"bad-gateway\"}");
         targets.clear();
         assertThat(ask("GET", 0).status()).isEqualTo(503);
     }

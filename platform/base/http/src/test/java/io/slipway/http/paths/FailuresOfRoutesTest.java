@@ -20,7 +20,8 @@ class FailuresOfRoutesTest {
                 throw failure;
             }),
             Route.of("later", "GET", "/later", Need.VIEW, "Fails.")
-                    .by((failure, request, path) -> CompletableFuture.<HttpResponse>failedFuture(failure).thenApply(same -> same)));
+                    .by((failure, request, path) -> CompletableFuture.<HttpResponse>failedFuture(failure)
+                            .thenApply(same -> same)));
 
     private static final class Deposed extends RuntimeException implements CodedFailure {
         private static final long serialVersionUID = 1;
@@ -32,7 +33,8 @@ class FailuresOfRoutesTest {
     }
 
     private static HttpResponse.Full get(Router router, String path) {
-        return (HttpResponse.Full) router.handle(HttpRequest.get(path)).toCompletableFuture().join();
+        return (HttpResponse.Full)
+                router.handle(HttpRequest.get(path)).toCompletableFuture().join();
     }
 
     @Test

@@ -104,7 +104,6 @@ class FormatLevelTest {
             leads.complete(core);
         }
 
-
         @Override
         public void failed(LogException cause) {
             leads.completeExceptionally(cause);

@@ -77,7 +77,8 @@ public enum FixedWording {
     /** Reads a warning of masters of release 0.3.0 or earlier. */
     public static Warning warning(String text) {
         return find("^(\\S+) does not get (\\S+) while .*?(; the release would be refused)?$", text)
-                .map(found -> about(found.group(3) == null ? WarningCode.HOST_TAKEN : WarningCode.HOST_REFUSED, text, found))
+                .map(found ->
+                        about(found.group(3) == null ? WarningCode.HOST_TAKEN : WarningCode.HOST_REFUSED, text, found))
                 .or(() -> find("^(\\S+) depends on (\\S+), which does not exist", text)
                         .map(found -> about(WarningCode.DEPENDENCY_MISSING, text, found)))
                 .or(() -> find("^no edge routes (\\S+) to (\\S+): edge is not installed$", text)

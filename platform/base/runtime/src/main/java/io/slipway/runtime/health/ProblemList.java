@@ -33,7 +33,8 @@ public record ProblemList(List<Problem> problems, List<String> unchecked, Instan
                 unchecked,
                 at,
                 causes.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().stored())));
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, one -> one.getValue().stored())));
     }
 
     /** The cause of a problem, then the cause of that, and so on. */

@@ -27,6 +27,7 @@ class CodesPageTest {
                         .flatMap(row -> Stream.of(row.split("\\|", -1)[1].split(",", -1)))
                         .map(code -> code.replace("`", "").strip()))
                 .as(heading)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(codes).map(Code::text).toList()));
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(codes).map(Code::text).toList()));
     }
 }

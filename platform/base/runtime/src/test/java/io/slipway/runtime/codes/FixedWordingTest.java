@@ -21,13 +21,17 @@ class FixedWordingTest {
             DRIVER_SILENT     | its driver did not respond for 60 s
             """)
     void keepsTheBeginningsThatAreStoredOrSent(FixedWording wording, String released) {
-        assertThat(FixedWording.values()).filteredOn(one -> one.begins(released)).containsExactly(wording);
+        assertThat(FixedWording.values())
+                .filteredOn(one -> one.begins(released))
+                .containsExactly(wording);
     }
 
     @Test
     void findsAFailedPullInTheCauseOfAProblem() {
-        assertThat(FixedWording.failedPull("0 of 1 ready; last on n: cannot pull r:5000/a:1: no progress for 120 s, 3 MB"))
-                .contains(new FixedWording.FailedPull("r:5000/a:1", "no progress for 120 s, 3 MB", Optional.of("no progress for 120 s")));
+        assertThat(FixedWording.failedPull(
+                        "0 of 1 ready; last on n: cannot pull r:5000/a:1: no progress for 120 s, 3 MB"))
+                .contains(new FixedWording.FailedPull(
+                        "r:5000/a:1", "no progress for 120 s, 3 MB", Optional.of("no progress for 120 s")));
         assertThat(FixedWording.failedPull("cannot pull the image: no login")).isEmpty();
     }
 
@@ -56,7 +60,8 @@ class FixedWordingTest {
 
     @Test
     void readsTheShortageOfAPool() {
-        assertThat(FixedWording.buildWait("the cluster has no free resources for 1 CPU")).isEqualTo(WaitCode.NO_OFFERS);
+        assertThat(FixedWording.buildWait("the cluster has no free resources for 1 CPU"))
+                .isEqualTo(WaitCode.NO_OFFERS);
         assertThat(FixedWording.buildWait("no template has the label 'gpu'")).isEqualTo(WaitCode.OTHER);
     }
 }

@@ -36,7 +36,6 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
     private static final Pattern STORE = Pattern.compile("Endpoints /?(\\S+) cql");
     private static final String PACKAGE = "timeseries";
 
-
     /**
      * Finds the program.
      *

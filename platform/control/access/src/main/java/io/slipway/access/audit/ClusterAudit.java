@@ -179,5 +179,4 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
         known.file().close();
         anonymous.file().close();
     }
-
 }

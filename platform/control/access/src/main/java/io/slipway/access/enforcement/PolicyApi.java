@@ -44,8 +44,7 @@ public final class PolicyApi {
             Route.of("listPolicies", "GET", PREFIX, Need.VIEW, "Lists the policies.")
                     .shows(Shows.OWN)
                     .returns(200, All.class)
-                    .by((api, request, path) ->
-                            answer(CompletableFuture.completedFuture(all(api.judge(), request)))),
+                    .by((api, request, path) -> answer(CompletableFuture.completedFuture(all(api.judge(), request)))),
             Route.of("getEffectivePolicy", "GET", PREFIX + "/effective", Need.VIEW, "Returns what applies to a path.")
                     .shows(Shows.OWN)
                     .query(Parameter.text("path", "A group, app or pod."))

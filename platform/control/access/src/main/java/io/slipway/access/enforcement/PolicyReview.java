@@ -264,8 +264,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     }
 
     /** A command has the powers of the task that it runs in, whoever has started that, and whenever. */
-    private void checkEntering(
-            Workload workload, boolean isolated, String field, Refusing error) {
+    private void checkEntering(Workload workload, boolean isolated, String field, Refusing error) {
         Judge judge = judges.get();
         if (judge.policies().enforces() && !requester.identity().mayOperate()) {
             List<Wish> wishes = isolated ? workload.wishes() : List.of(new Wish(field, Judge.UNCONFINED));

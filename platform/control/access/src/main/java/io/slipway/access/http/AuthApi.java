@@ -130,10 +130,11 @@ public final class AuthApi {
     /** The API of a cluster without login: the pages that need none. All other paths return an error that says so. */
     public Router routesWithoutLogin(Cluster cluster) {
         HttpHandler off = request -> CompletableFuture.completedStage(new AuthError(
-                404,
-                AuthError.Code.ERR_AUTH_OFF,
-                "this cluster has no login: everyone who can reach it has full access. Set auth = true in"
-                        + " master.conf, or start with 'slipway up --auth'").answer());
+                        404,
+                        AuthError.Code.ERR_AUTH_OFF,
+                        "this cluster has no login: everyone who can reach it has full access. Set auth = true in"
+                                + " master.conf, or start with 'slipway up --auth'")
+                .answer());
         Router router = open(cluster).mount("/acs", off).mount("/system/v1/audit", off);
         router.on(
                 "GET",

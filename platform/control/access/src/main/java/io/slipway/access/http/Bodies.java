@@ -69,11 +69,7 @@ final class Bodies {
 
     /** The response to a change that has met the end of a leadership. */
     static HttpResponse notLeading(NotLeadingException cause) {
-        return RetryResponses.retryLater(
-                "no master leads now: " + cause.getMessage() + ". The change may have taken effect; check, then retry.");
+        return RetryResponses.retryLater("no master leads now: " + cause.getMessage()
+                + ". The change may have taken effect; check, then retry.");
     }
-
-
-
-
 }

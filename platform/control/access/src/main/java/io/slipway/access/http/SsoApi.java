@@ -38,8 +38,7 @@ record SsoApi(SingleSignOn sso) {
                     .by((api, request, path) -> api.configure(api.changed(read(request)))),
             Route.of("deleteSso", "DELETE", PATH, Need.ADMINISTER, "Removes single sign-on with its users.")
                     .returns(204)
-                    .by((api, request, path) ->
-                            api.sso.remove().thenApply(done -> HttpResponse.empty(204))));
+                    .by((api, request, path) -> api.sso.remove().thenApply(done -> HttpResponse.empty(204))));
 
     /** The parameters on which the code flow and its safety depend. */
     private static final Set<String> OWN_PARAMETERS = Set.of(

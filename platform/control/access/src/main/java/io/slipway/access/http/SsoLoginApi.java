@@ -74,8 +74,7 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
             Route.of("redeemSsoCode", "POST", REDEEM, Need.OPEN, "Exchanges the code of a command for a token.")
                     .reads(Code.class)
                     .returns(200, LoginApi.Session.class)
-                    .by((api, request, path) ->
-                            CompletableFuture.completedFuture(api.redeem(request))));
+                    .by((api, request, path) -> CompletableFuture.completedFuture(api.redeem(request))));
 
     private record Code(Optional<String> code, Optional<String> verifier) {}
 

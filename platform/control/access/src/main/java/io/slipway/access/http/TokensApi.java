@@ -65,8 +65,7 @@ final class TokensApi {
                     .by((api, request, path) -> done(200, api.keys())),
             Route.of("rotateKeys", "POST", AUTH + "/keys/rotate", Need.ADMINISTER, "Creates a new signing key.")
                     .returns(201, KeyRow.class)
-                    .by((api, request, path) ->
-                            api.directory.rotate().thenApply(key -> Bodies.json(201, key(key)))),
+                    .by((api, request, path) -> api.directory.rotate().thenApply(key -> Bodies.json(201, key(key)))),
             Route.of(
                             "listTokens",
                             "GET",

@@ -77,6 +77,5 @@ public final class Policies {
         public void following() {
             leads = false;
         }
-
     }
 }

@@ -166,6 +166,5 @@ public final class Secrets {
         public void following() {
             leads = false;
         }
-
     }
 }

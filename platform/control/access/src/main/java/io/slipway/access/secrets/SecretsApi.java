@@ -83,7 +83,8 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                     .query(Parameter.text("rollback", "Instead of a body: a version to restore, or 'previous'."))
                     .reads(Value.class)
                     .returns(204)
-                    .by((api, request, path) -> change(api.secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))),
+                    .by((api, request, path) ->
+                            change(api.secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))),
             Route.of("deleteSecret", "DELETE", ONE, Need.SECRET, "Deletes a secret.")
                     .about(PATH)
                     .query(Parameter.flag("force", "Whether a secret in use is deleted."))
@@ -226,8 +227,6 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
             throw AuthError.invalid("the value is no text in UTF-8; encode it, for instance with base64");
         }
     }
-
-
 
     private static HttpResponse json(int status, JsonNode body) {
         return new HttpResponse.Full(

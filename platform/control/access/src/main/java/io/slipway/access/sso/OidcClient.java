@@ -254,8 +254,8 @@ final class OidcClient {
                 && (failed.getErrorObject().getHTTPStatusCode() == 401
                         || WRONG_CLIENT.contains(
                                 String.valueOf(failed.getErrorObject().getCode())))) {
-            throw new ClientRefused("the provider refuses the client '" + provider.clientId() + "' (" + describe(response)
-                    + "); check its id, its secret and its redirect addresses");
+            throw new ClientRefused("the provider refuses the client '" + provider.clientId() + "' ("
+                    + describe(response) + "); check its id, its secret and its redirect addresses");
         }
         return response;
     }

@@ -91,6 +91,5 @@ public final class Teams {
         public void following() {
             leads = false;
         }
-
     }
 }

@@ -1,8 +1,8 @@
 package io.slipway.access.users;
 
-import io.slipway.json.Json;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpResponse;
+import io.slipway.json.Json;
 
 /** A request about users, tokens, keys or secrets that is refused, with the body that DC/OS has for that. */
 public class AuthError extends HttpError {
@@ -48,7 +48,6 @@ public class AuthError extends HttpError {
         Code(String title) {
             this.title = title;
         }
-
     }
 
     /** @param message the problem and its solution */

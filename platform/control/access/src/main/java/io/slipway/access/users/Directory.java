@@ -282,6 +282,5 @@ public final class Directory {
             leads = false;
             creatingKey = false;
         }
-
     }
 }

@@ -76,8 +76,7 @@ public final class AlertsApi implements HttpHandler {
     private final Alerts alerts;
     private final Function<HttpRequest, User> users;
     private final Predicate<String> teams;
-    private final Router router = ROUTES.router(this)
-            .onFailure(JsonException.class, HttpError::invalidBody);
+    private final Router router = ROUTES.router(this).onFailure(JsonException.class, HttpError::invalidBody);
 
     /**
      * The sender of a request, with the paths of workloads that it may change.
@@ -210,8 +209,7 @@ public final class AlertsApi implements HttpHandler {
     }
 
     private static HttpError noSilence(String id) {
-        return new HttpError(
-                404, "there is no silence '" + id + "', or it has ended; 'slipway alert list' shows them");
+        return new HttpError(404, "there is no silence '" + id + "', or it has ended; 'slipway alert list' shows them");
     }
 
     private static void authorize(User user, Silence silence) {
@@ -274,5 +272,4 @@ public final class AlertsApi implements HttpHandler {
     private static HttpResponse.Full json(Object body) {
         return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
     }
-
 }

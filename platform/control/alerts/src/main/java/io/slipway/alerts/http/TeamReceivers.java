@@ -66,8 +66,7 @@ record TeamReceivers(AlertsApi.User user) {
                                 .filter(one -> teamOf(one.receiver()).equals(Optional.of(team)))
                                 .count()
                         >= RECEIVERS_MAX) {
-            throw new HttpError(
-                    409, "the team " + team + " has " + RECEIVERS_MAX + " receivers already; remove one");
+            throw new HttpError(409, "the team " + team + " has " + RECEIVERS_MAX + " receivers already; remove one");
         }
         return wanted;
     }

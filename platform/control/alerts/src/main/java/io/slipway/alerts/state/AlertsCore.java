@@ -61,8 +61,8 @@ public final class AlertsCore implements Core<AlertRecord> {
     public Receiver receiver(String name) {
         return outbox(name)
                 .map(Outbox::receiver)
-                .orElseThrow(() -> new HttpError(
-                        404, "there is no receiver '" + name + "'; 'slipway alert list' shows them"));
+                .orElseThrow(() ->
+                        new HttpError(404, "there is no receiver '" + name + "'; 'slipway alert list' shows them"));
     }
 
     public List<Silence> silences() {

@@ -88,8 +88,10 @@ public final class RestoredRuns {
             if (changes.job(run.job())
                     .filter(entry -> entry.run(run.id()).isEmpty())
                     .isPresent()) {
-                changes.put(
-                        run.ended(Run.Outcome.SKIPPED, changes.now(), FixedWording.RESTORED.with("and this time may have had its run")));
+                changes.put(run.ended(
+                        Run.Outcome.SKIPPED,
+                        changes.now(),
+                        FixedWording.RESTORED.with("and this time may have had its run")));
                 lastSkipped.put(run.job(), run.id());
             }
         }

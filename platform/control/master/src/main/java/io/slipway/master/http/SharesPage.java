@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Shares;
-import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.SchedulerGateway.Withheld;
 import java.util.Map;
 import java.util.function.Function;
 

@@ -263,6 +263,5 @@ public final class Epochs {
         public void following() {
             leading = false;
         }
-
     }
 }

@@ -93,8 +93,7 @@ public record LogSearchApi(
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedStage(HttpResponse.message(400, String.valueOf(e.getMessage())));
         }
-        return search.run(only)
-                .thenApply(page -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(page)));
+        return search.run(only).thenApply(page -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(page)));
     }
 
     private static Optional<LogPage.Cursor> cursor(HttpRequest request) {

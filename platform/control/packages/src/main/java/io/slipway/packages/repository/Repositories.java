@@ -149,6 +149,5 @@ public final class Repositories {
             cache.retain(List.of());
             onLeadership.accept(false);
         }
-
     }
 }

@@ -66,9 +66,13 @@ public final class HostCheck {
                     .forEach(edge -> checkAt(edge, route, own, wanted.getOrDefault(route.claim(), List.of()), review));
             had.getOrDefault(route.claim(), List.of()).stream()
                     .filter(old -> own.isEmpty() && givesUpTooEarly(old, route))
-                    .forEach(old -> warnings.add(warning(WarningCode.HOST_MOVES, route, route.claim() + " moves from " + old.app() + " to " + route.app()
-                            + ", and has no route if the former is replaced first; add 'dependencies: [" + route.app()
-                            + "]' to " + old.app())));
+                    .forEach(old -> warnings.add(warning(
+                            WarningCode.HOST_MOVES,
+                            route,
+                            route.claim() + " moves from " + old.app() + " to " + route.app()
+                                    + ", and has no route if the former is replaced first; add 'dependencies: ["
+                                    + route.app()
+                                    + "]' to " + old.app())));
             if (edges.serving(route).isEmpty()
                     && (!otherBalancer || route.groups().isEmpty())) {
                 unserved(
@@ -78,15 +82,17 @@ public final class HostCheck {
             }
         }
         if (strict && !dryRun && !refusals.isEmpty()) {
-            throw ApiError.unprocessable(
-                    String.join("; ", refusals.stream().limit(SHOWN_MAX).map(Warning::message).toList())
-                            + ". Correct its hosts. If this is intended, use 'slipway deploy' without --strict,"
-                            + " or add the label "
-                            + Edges.CHECK.name() + "=false.");
+            throw ApiError.unprocessable(String.join(
+                            "; ",
+                            refusals.stream()
+                                    .limit(SHOWN_MAX)
+                                    .map(Warning::message)
+                                    .toList())
+                    + ". Correct its hosts. If this is intended, use 'slipway deploy' without --strict,"
+                    + " or add the label "
+                    + Edges.CHECK.name() + "=false.");
         }
-        return Stream.concat(
-                        refusals.stream().map(why -> strict ? refusing(why) : why),
-                        warnings.stream())
+        return Stream.concat(refusals.stream().map(why -> strict ? refusing(why) : why), warnings.stream())
                 .limit(SHOWN_MAX)
                 .toList();
     }
@@ -150,9 +156,13 @@ public final class HostCheck {
         claimants.stream()
                 .filter(other -> edge.serves(other) && !other.service().equals(route.service()))
                 .min(Comparator.comparing(edge::denies))
-                .ifPresent(
-                        other -> (edge.reports().isEmpty() || edges.isHandedOver(route, released) ? warnings : refusals)
-                                .add(warning(WarningCode.HOST_TAKEN, route, route.app() + " does not get " + route.claim() + " while "
+                .ifPresent(other -> (edge.reports().isEmpty() || edges.isHandedOver(route, released)
+                                ? warnings
+                                : refusals)
+                        .add(warning(
+                                WarningCode.HOST_TAKEN,
+                                route,
+                                route.app() + " does not get " + route.claim() + " while "
                                         + named(other.app(), review)
                                         + " has it; the host moves when that app is removed or gives it up")));
     }

@@ -88,14 +88,13 @@ public record HostRoute(
 
     /** Whether a load balancer reports that it sends clients to HTTPS without having a certificate for them. */
     boolean lacksCertificateAt(Proxies.EdgeReport report) {
-        return report.about().faults().stream()
-                .anyMatch(fault -> fault.is(FaultCode.CERTIFICATE_MISSING, host));
+        return report.about().faults().stream().anyMatch(fault -> fault.is(FaultCode.CERTIFICATE_MISSING, host));
     }
 
     /** Whether a load balancer reports that another service has it. */
     boolean isDeniedBy(Proxies.EdgeReport report) {
         return report.about().faults().stream()
-                .anyMatch(fault -> 
- fault.is(FaultCode.CLAIM_TAKEN, claim()) && fault.service().equals(Optional.of(service)));
+                .anyMatch(fault -> fault.is(FaultCode.CLAIM_TAKEN, claim())
+                        && fault.service().equals(Optional.of(service)));
     }
 }

@@ -1,7 +1,6 @@
 package io.slipway.scheduler.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -13,6 +12,7 @@ import io.slipway.http.RoutedHandler;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.PathSegments;
+import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.codes.ErrorCode;

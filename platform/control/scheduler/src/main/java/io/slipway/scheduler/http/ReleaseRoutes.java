@@ -94,7 +94,11 @@ final class ReleaseRoutes {
 
     /** The answer to a dry run. */
     private record Plan(
-            boolean runsJobs, @Tree("[object]") JsonNode steps, List<ChangeView> changes, List<String> warnings, List<WarningView> codedWarnings) {}
+            boolean runsJobs,
+            @Tree("[object]") JsonNode steps,
+            List<ChangeView> changes,
+            List<String> warnings,
+            List<WarningView> codedWarnings) {}
 
     private final SchedulerApi scheduler;
 
@@ -127,7 +131,9 @@ final class ReleaseRoutes {
         Warnings warnings = Warnings.of(
                         requests, wanted.apps(), scheduler.snapshot().root())
                 .and(wanted.pods(), scheduler.snapshot().root());
-        return start.apply(wanted).thenApply(started -> warnings.on(answer(started, warnings.with(started.deployment())), started.deployment()));
+        return start.apply(wanted)
+                .thenApply(started ->
+                        warnings.on(answer(started, warnings.with(started.deployment())), started.deployment()));
     }
 
     private static ReleaseRequest.Choices choices(Call call) {
@@ -161,12 +167,21 @@ final class ReleaseRoutes {
         return id == null
                 ? json(
                         200,
-                        new Plan(true, DeploymentJson.steps(started.deployment().steps()), changes, started.warnings(), coded))
+                        new Plan(
+                                true,
+                                DeploymentJson.steps(started.deployment().steps()),
+                                changes,
+                                started.warnings(),
+                                coded))
                 : Answers.with(
                         json(
                                 201,
                                 ReleaseView.of(
-                                        find(scheduler.snapshot(), id), scheduler::urls, changes, started.warnings(), coded)),
+                                        find(scheduler.snapshot(), id),
+                                        scheduler::urls,
+                                        changes,
+                                        started.warnings(),
+                                        coded)),
                         "Location",
                         RESOURCE + "/" + id);
     }

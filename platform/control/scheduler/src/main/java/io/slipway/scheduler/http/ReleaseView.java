@@ -73,7 +73,11 @@ record ReleaseView(
 
     /** @param urls those of an app; only a live release shows them */
     static ReleaseView of(
-            Release release, Function<PathId, List<String>> urls, List<ChangeView> changes, List<String> warnings, List<WarningView> coded) {
+            Release release,
+            Function<PathId, List<String>> urls,
+            List<ChangeView> changes,
+            List<String> warnings,
+            List<WarningView> coded) {
         ReleaseStatus status = release.status();
         List<Job> jobs = status.jobs().stream()
                 .map(job -> new Job(

@@ -38,8 +38,7 @@ public record WithheldOffers(Map<String, WaitReason> roles, Map<AgentId, String>
                             role,
                             new WaitReason(why.byLimit() ? WaitCode.QUOTA : WaitCode.OFFERS_WITHHELD, why.message())));
         }
-        return new WithheldOffers(roles, master.agentsNotOffered().orElse(Map.of()),
-                master.publicHosts());
+        return new WithheldOffers(roles, master.agentsNotOffered().orElse(Map.of()), master.publicHosts());
     }
 
     /** Why the app does not use the public agents, which may look idle. Empty if it accepts them, or there are none. */

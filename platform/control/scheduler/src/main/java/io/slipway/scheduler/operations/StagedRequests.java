@@ -111,8 +111,11 @@ final class StagedRequests {
         List<Warning> remarks = new ArrayList<>(made.warnings());
         if (policy.staging() != null) {
             stopped(changes)
-                    .forEach(app -> remarks.add(new Warning(WarningCode.OTHER, "the new version of " + app
-                            + " has 0 instances, so the app stops without steps or checks", app.toString(), "")));
+                    .forEach(app -> remarks.add(new Warning(
+                            WarningCode.OTHER,
+                            "the new version of " + app + " has 0 instances, so the app stops without steps or checks",
+                            app.toString(),
+                            "")));
         }
         return new SchedulerApi.Deployment(made.id(), made.version(), made.steps(), made.created(), remarks);
     }

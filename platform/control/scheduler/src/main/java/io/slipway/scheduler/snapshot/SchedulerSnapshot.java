@@ -252,8 +252,8 @@ public record SchedulerSnapshot(
             if (release.status().awaitsJobs() && release.status().deployments().contains(deployment.id())) {
                 release.status()
                         .pendingJob()
-                        .ifPresent(job -> reasons.add(
-                                new WaitReason(WaitCode.RELEASE_JOB, "release " + release.id() + ": " + job.describe())));
+                        .ifPresent(job -> reasons.add(new WaitReason(
+                                WaitCode.RELEASE_JOB, "release " + release.id() + ": " + job.describe())));
             } else if (stage != null
                     && release.status().isStaged()
                     && release.status().deployments().contains(deployment.id())) {

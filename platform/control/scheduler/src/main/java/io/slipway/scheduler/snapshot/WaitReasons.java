@@ -49,7 +49,10 @@ final class WaitReasons {
         return List.of(new WaitReason(
                 WaitCode.BACK_OFF,
                 "the next launch is in " + seconds(left) + ", because tasks of the app failed"
-                        + failures.stream().findFirst().map(WaitReasons::lastFailure).orElse("")));
+                        + failures.stream()
+                                .findFirst()
+                                .map(WaitReasons::lastFailure)
+                                .orElse("")));
     }
 
     /** Why an app that is not in back-off waits: first what must change, then why other agents do not help. */
@@ -142,8 +145,8 @@ final class WaitReasons {
                         WaitCode.PREEMPTED, "a task had to leave " + failure.host() + ": " + failure.message()));
         // Lists show only the first sentence, and the master does not know why offers did not fit.
         Stream<WaitReason> first = Stream.concat(
-                        Stream.ofNullable(ofMaster).map(why -> new WaitReason(WaitCode.PREEMPTING, why)),
-                        others.stream().limit(1))
+                Stream.ofNullable(ofMaster).map(why -> new WaitReason(WaitCode.PREEMPTING, why)),
+                others.stream().limit(1))
                 .reduce((one, other) -> other.withMessage(one.message() + "; " + other.message()))
                 .stream();
         return Stream.of(preempted, first, others.stream().skip(1))

@@ -27,12 +27,13 @@ class MarathonStatusTest extends MarathonApiCalls {
         DeploymentInfo deployment = deployment();
         scheduler.deployments.add(deployment);
         assertThat(get("/v2/deployments").text())
-                .isEqualTo("[{\"id\":\"d-1\",\"version\":\"2026-01-01T00:00:00.000Z\",\"affectedApps\":[\"/a\"],"
-                        + "\"affectedPods\":[],\"steps\":[{\"actions\":[{\"action\":\"ScaleApplication\","
-                        + "\"app\":\"/a\"}]}],\"currentActions\":[{\"action\":\"ScaleApplication\",\"app\":\"/a\","
-                        + "\"readinessCheckResults\":[]}],\"currentStep\":1,\"totalSteps\":1,"
-                        + "\"reasonsInWords\":[\"/a waits for 1 of 2 instances\"],"
-                        + "\"waitReasons\":[{\"code\":\"instances-starting\",\"message\":\"/a waits for 1 of 2 instances\"}]}]");
+                .isEqualTo(
+                        "[{\"id\":\"d-1\",\"version\":\"2026-01-01T00:00:00.000Z\",\"affectedApps\":[\"/a\"],"
+                                + "\"affectedPods\":[],\"steps\":[{\"actions\":[{\"action\":\"ScaleApplication\","
+                                + "\"app\":\"/a\"}]}],\"currentActions\":[{\"action\":\"ScaleApplication\",\"app\":\"/a\","
+                                + "\"readinessCheckResults\":[]}],\"currentStep\":1,\"totalSteps\":1,"
+                                + "\"reasonsInWords\":[\"/a waits for 1 of 2 instances\"],"
+                                + "\"waitReasons\":[{\"code\":\"instances-starting\",\"message\":\"/a waits for 1 of 2 instances\"}]}]");
         HttpResponse.Full reverted = send("DELETE", "/v2/deployments/d-1", "");
         assertThat(reverted.status()).isEqualTo(200);
         assertThat(reverted.text()).contains("\"deploymentId\":\"reverting\"");

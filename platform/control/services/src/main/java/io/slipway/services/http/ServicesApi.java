@@ -421,5 +421,4 @@ public final class ServicesApi implements HttpHandler {
     static HttpResponse notFound() {
         return HttpResponse.text(404, ELEMENT_NOT_FOUND);
     }
-
 }

@@ -32,7 +32,6 @@ public final class Planner {
 
     private Planner() {}
 
-
     /**
      * Creates a run with all its steps.
      *
@@ -44,16 +43,20 @@ public final class Planner {
             String id, String plan, ServiceSpec spec, ServiceState state, Map<String, String> parameters, Instant now) {
         PlanSpec definition = spec.plans().get(plan);
         if (definition == null) {
-            throw new HttpError(400, state.app() + " has no plan '" + plan + "' to start, only "
-                    + String.join(", ", spec.plans().keySet()));
+            throw new HttpError(
+                    400,
+                    state.app() + " has no plan '" + plan + "' to start, only "
+                            + String.join(", ", spec.plans().keySet()));
         }
         Optional<Integer> pod = pod(spec, state, parameters);
         boolean replaces = definition.phases().stream()
                 .flatMap(phase -> phase.work().stream())
                 .anyMatch(work -> work.kind() == Work.Kind.REPLACE);
         if (replaces && pod.isEmpty()) {
-            throw new HttpError(400, "the plan '" + plan + "' deletes the data of a node: name the node with the"
-                    + " parameter " + POD + ", such as " + POD + "=" + spec.nodeName(0));
+            throw new HttpError(
+                    400,
+                    "the plan '" + plan + "' deletes the data of a node: name the node with the" + " parameter " + POD
+                            + ", such as " + POD + "=" + spec.nodeName(0));
         }
         Map<String, String> all = new LinkedHashMap<>(parameters);
         if (plan.equals(ServiceSpec.UPDATE)) {
@@ -65,9 +68,11 @@ public final class Planner {
 
     /** The refusal of an update without a deployment. */
     public static HttpError nothingToUpdate(ServiceState state) {
-        return new HttpError(400, "no deployment changes " + state.app() + " now. The plan '" + ServiceSpec.UPDATE
-                + "' starts by itself when its definition changes; to restart all nodes, use the plan '"
-                + ServiceSpec.RESTART + "'");
+        return new HttpError(
+                400,
+                "no deployment changes " + state.app() + " now. The plan '" + ServiceSpec.UPDATE
+                        + "' starts by itself when its definition changes; to restart all nodes, use the plan '"
+                        + ServiceSpec.RESTART + "'");
     }
 
     private static List<PhaseRun> phases(
@@ -124,9 +129,12 @@ public final class Planner {
         if (instance.isEmpty()
                 || (instance.get() >= state.target()
                         && state.node(instance.get()).isEmpty())) {
-            throw new HttpError(400, "there is no node '" + name + "', only "
-                    + String.join(
-                            ", ", state.indexes().stream().map(spec::nodeName).toList()));
+            throw new HttpError(
+                    400,
+                    "there is no node '" + name + "', only "
+                            + String.join(
+                                    ", ",
+                                    state.indexes().stream().map(spec::nodeName).toList()));
         }
         return instance;
     }

@@ -23,7 +23,6 @@ public final class NodePauses {
         this.events = events;
     }
 
-
     /**
      * Pauses a node or resumes it. Fails with the scheduler's 404 if it does not exist.
      *

@@ -76,7 +76,6 @@ public final class PlanEngine {
     private volatile UnitHealth health = STANDING_BY;
     private volatile Function<PathId, Instant> teamRemoved = app -> Instant.MIN;
 
-
     /**
      * Joins the log, which must not have been started.
      *
@@ -211,9 +210,9 @@ public final class PlanEngine {
 
     private static void refuse(PlanRun active) {
         throw new HttpError(
-                    409,
-                    "the plan '" + active.plan() + "' of " + active.app() + " is active since " + active.startedAt()
-                            + ", and only one runs at a time: wait until it is complete, or stop it");
+                409,
+                "the plan '" + active.plan() + "' of " + active.app() + " is active since " + active.startedAt()
+                        + ", and only one runs at a time: wait until it is complete, or stop it");
     }
 
     private PlanView started(PlanRun run) {

@@ -172,6 +172,5 @@ public final class ClusterNetwork {
             durable = null;
             withdraw();
         }
-
     }
 }

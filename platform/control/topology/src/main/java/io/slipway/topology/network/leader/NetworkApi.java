@@ -184,7 +184,8 @@ public final class NetworkApi {
         Router router = ROUTES.router(api)
                 .onFailure(IllegalArgumentException.class, HttpError.as(400))
                 .onFailure(
-                        FormatLevelException.class, e -> HttpResponse.error(409, e.code(), String.valueOf(e.getMessage())))
+                        FormatLevelException.class,
+                        e -> HttpResponse.error(409, e.code(), String.valueOf(e.getMessage())))
                 .onFailure(NotLeadingException.class, RetryResponses::unavailable)
                 .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
         return Started.serving(router).withHealth(upkeep::health).withClose(() -> {
@@ -288,5 +289,4 @@ public final class NetworkApi {
                 .thenApplyAsync(Supplier::get, threads)
                 .thenApply(value -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(value)));
     }
-
 }

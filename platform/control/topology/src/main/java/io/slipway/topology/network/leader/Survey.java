@@ -41,7 +41,8 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
     /** @param busy whether the agent is only slow, and has found no fault */
     record Lag(String host, String why, boolean busy) {
         static Lag of(Answer answer) {
-            Optional<String> fault = answer.report().flatMap(report -> report.faults().stream().findFirst());
+            Optional<String> fault =
+                    answer.report().flatMap(report -> report.faults().stream().findFirst());
             boolean busy = answer.report().isPresent() && fault.isEmpty();
             return new Lag(
                     answer.host(), busy ? "it has not applied the change yet" : fault.orElse(answer.failure()), busy);

@@ -68,7 +68,8 @@ final class StatusJson {
         json.put("buildable", waiting.item().needsNode());
         json.put("served_by", waiting.servedBy());
         json.put("reason", waiting.reason());
-        Optional.ofNullable(waiting.waitsFor()).ifPresent(why -> json.put("code", why.code().text()));
+        Optional.ofNullable(waiting.waitsFor())
+                .ifPresent(why -> json.put("code", why.code().text()));
     }
 
     static ObjectNode template(Template template, ObjectNode json) {

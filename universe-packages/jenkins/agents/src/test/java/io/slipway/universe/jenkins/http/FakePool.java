@@ -47,7 +47,11 @@ public final class FakePool implements PoolAccess {
                         "ci",
                         true,
                         null,
-                        List.of(new PoolStatus.Waiting(item, "gpu", null, new WaitReason(WaitCode.OTHER, "no template has the label 'gpu'"))))),
+                        List.of(new PoolStatus.Waiting(
+                                item,
+                                "gpu",
+                                null,
+                                new WaitReason(WaitCode.OTHER, "no template has the label 'gpu'"))))),
                 List.of(new PoolStatus.TemplateStatus(LINUX, 3, null)),
                 List.of(new PoolStatus.AgentStatus(
                         "slipway-linux-1",

@@ -15,7 +15,6 @@ final class Application {
     /** Why an application has ended whose driver does not respond. */
     static final String SILENT = FixedWording.DRIVER_SILENT.with(Applications.SILENCE_MS / 1000 + " s");
 
-
     /** Ended executors are kept so that the driver learns how they ended. */
     private static final int ENDED_KEPT = 50;
 
