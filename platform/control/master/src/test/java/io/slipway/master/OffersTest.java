@@ -10,6 +10,7 @@ import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.Offer;
+import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -239,7 +240,8 @@ class OffersTest {
         FakeFramework waiting = bench.framework();
         bench.pass(Duration.ofSeconds(5));
         assertThat(bench.master.schedulerGateway().waitReasons(waiting.id()))
-                .containsOnly(Map.entry("*", "2 agents are offered to framework test, for 5 s"));
+                .containsOnly(Map.entry(
+                        "*", new SchedulerGateway.Withheld("2 agents are offered to framework test, for 5 s", false)));
         assertThat(bench.master.schedulerGateway().waitReasons(hoarder.id())).isEmpty();
     }
 
@@ -273,7 +275,11 @@ class OffersTest {
         }
         agent.report(third, TaskState.TASK_FAILED);
         bench.pass(Duration.ofSeconds(1));
-        assertThat(bench.master.schedulerGateway().waitReasons(small.id()).get("*"))
+        assertThat(bench.master
+                        .schedulerGateway()
+                        .waitReasons(small.id())
+                        .get("*")
+                        .message())
                 .contains("agent a1 is held back for framework test, which waits for a larger task");
         agent.report(fourth, TaskState.TASK_FAILED);
         assertThat(large.takeOffers()).isNotEmpty();

@@ -51,6 +51,6 @@ class WordingTest {
         assertThat(readers)
                 .as("the classes that search in sentences; use a code of io.slipway.runtime.codes instead")
                 .containsExactlyInAnyOrder(String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS, OF_SLIPWAY)
-                        .split("\\s+"));
+                        .split("\\s+", -1));
     }
 }

@@ -6,6 +6,8 @@ import io.slipway.allocator.Quota;
 import io.slipway.marathonapi.QueueItem;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
+import io.slipway.runtime.codes.WaitCode;
+import io.slipway.runtime.codes.WaitReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +69,9 @@ class TeamQuotaTest {
                 .first()
                 .asString()
                 .startsWith("the quota of lab allows 0.2 CPUs more, but a task needs 7");
+        assertThat(waiting("/lab/a").waitReasons())
+                .extracting(WaitReason::code)
+                .containsOnly(WaitCode.QUOTA, WaitCode.OTHER_AGENTS);
         assertThat(waiting("/lab/a").summary().rejectSummaryLastOffers())
                 .contains(new QueueItem.Rejects(QueueItem.RejectReason.InsufficientQuota, 4, 4));
         limit(30);

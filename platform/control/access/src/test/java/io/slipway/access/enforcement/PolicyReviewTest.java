@@ -15,6 +15,7 @@ import io.slipway.access.policy.Policy;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.ChangeReview;
@@ -41,6 +42,12 @@ class PolicyReviewTest {
         check(confined, "");
         assertThatThrownBy(() -> check(enforcing, "")).hasMessageEndingWith("/shop/api unconfined");
         assertThatThrownBy(() -> check(confined, ",'user':'root'")).hasMessageEndingWith("/shop/api root");
+        assertThatThrownBy(() -> check(confined, ",'user':'root'"))
+                .isInstanceOfSatisfying(
+                        ApiError.class,
+                        error -> assertThat(error.body().toString())
+                                .contains(
+                                        "\"code\":\"policy-refused\",\"refused\":[{\"id\":\"/shop/api\",\"field\":\"user\",\"wish\":"));
         assertThatThrownBy(() -> check(confined, ",'secrets':{'s':{'source':'bank/key'}},'env':{'S':{'secret':'s'}}"))
                 .hasMessageContaining("may not use the secret");
     }

@@ -45,6 +45,25 @@ class ReleaseApiTest extends MarathonApiCalls {
     }
 
     @Test
+    void warningsAndErrorsHaveCodesButThoseOfMarathonKeepTheirBodies() {
+        JsonNode warnings = body(post(
+                        RELEASES, "{'apps':[{'id':'/web','cmd':'sleep 1','cpu':1,'dependencies':['/db']}]}"))
+                .get("codedWarnings");
+
+        assertThat(warnings.findValuesAsText("code")).containsExactly("unknown-field", "dependency-missing");
+        assertThat(warnings.get(0).get("subject").asText()).endsWith("/cpu");
+        assertThat(warnings.get(1).get("subject").asText()).isEqualTo("/db");
+        assertThat(body(post(RELEASES + "?dryRun=true", "{'apps':[{'id':'/a','cmd':'sleep 1','cpu':1}]}"))
+                        .at("/codedWarnings/0/code")
+                        .asText())
+                .isEqualTo("unknown-field");
+        assertThat(body(get(RELEASES + "/none")).path("code").asText()).isEqualTo("not-found");
+        assertThat(body(post(RELEASES, "{'apps':[{'id':'/Web'}]}")).path("code").asText())
+                .isEqualTo("invalid-definition");
+        assertThat(body(post("/v2/apps", "{'id':'/Web'}")).has("code")).isFalse();
+    }
+
+    @Test
     void tellsWhatADryRunWouldDo() {
         HttpResponse.Full response = post(RELEASES + "?dryRun=true", WEB + "}");
 
