@@ -54,6 +54,7 @@
         <module>platform/control/folders</module>
         <module>platform/control/problems</module>
         <module>platform/control/overview</module>
+        <module>platform/control/volumes</module>
         <module>platform/control/ui</module>
         <module>platform/clients/compose</module>
         <module>platform/clients/cli</module>
@@ -276,6 +277,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-overview</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-volumes</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

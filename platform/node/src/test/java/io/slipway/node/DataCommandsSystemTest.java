@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** {@code slipway volume} and {@code port-forward} as a developer, through a follower, with TLS and real tasks. */
-@LongTest(guards = {"overview", "output"})
+@LongTest(guards = {"volumes", "output"})
 @SystemTest
 class DataCommandsSystemTest extends TlsCluster {
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -5,11 +5,11 @@ import io.slipway.backups.ScheduledBackups;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.http.paths.Started;
 import io.slipway.mesosapi.agent.BackupCalls;
-import io.slipway.overview.backups.ClusterBackups;
-import io.slipway.overview.backups.VolumeBackups;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
+import io.slipway.volumes.backups.ClusterBackups;
+import io.slipway.volumes.backups.VolumeBackups;
 import java.util.stream.Stream;
 
 /** Lets the backups of volumes follow those of the cluster, with one health unit for both. */

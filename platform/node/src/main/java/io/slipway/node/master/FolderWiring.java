@@ -1,6 +1,5 @@
 package io.slipway.node.master;
 
-import io.slipway.access.permissions.Owners;
 import io.slipway.access.permissions.Requester;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
@@ -8,25 +7,19 @@ import io.slipway.access.teams.Teams;
 import io.slipway.folders.FolderCluster;
 import io.slipway.folders.Folders;
 import io.slipway.folders.FoldersApi;
+import io.slipway.folders.PreviewRemoval;
 import io.slipway.folders.ledger.Contents;
 import io.slipway.http.HttpHandler;
 import io.slipway.jobs.Jobs;
-import io.slipway.marathonapi.ChangeReview;
-import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
-import io.slipway.master.view.MasterView;
 import io.slipway.scheduler.Scheduler;
-import io.slipway.scheduler.operations.SchedulerApi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Connects folders with the components that have their objects. */
 record FolderWiring(Master master, Scheduler scheduler, Jobs jobs, Secrets secrets, Teams teams, Policies policies)
         implements FolderCluster {
-    private static final SchedulerApi.Options FORCED = new SchedulerApi.Options(true, false, null, ChangeReview.NONE);
-
     static HttpHandler api(Wiring.Context context) {
         Folders folders = context.shared().folders();
         return new FoldersApi(
@@ -45,46 +38,8 @@ record FolderWiring(Master master, Scheduler scheduler, Jobs jobs, Secrets secre
                                 master.view(), (state, view) -> new FolderContents(this, stored, state, view)));
     }
 
-    /** The scheduler refuses to delete a volume until its tasks have ended, so this takes several calls. */
     @Override
     public CompletableFuture<List<String>> clear(PathId path) {
-        return scheduler
-                .groupsWithVolumes()
-                .thenCompose(stored -> removeWorkloads(stored.root(), path))
-                .thenCompose(done -> jobs.change(all -> {
-                    List<String> ids = all.state().jobs().values().stream()
-                            .filter(entry -> entry.job().path().isWithin(path))
-                            .map(entry -> entry.job().id())
-                            .toList();
-                    ids.forEach(id -> all.remove(id, true, dependent -> false));
-                    return ids;
-                }))
-                .thenCompose(done -> scheduler.volumes(all -> all.removeWithin(path)))
-                .thenCombine(
-                        master.view(),
-                        (volumes, view) -> Stream.concat(tasks(view, path), volumes.stream())
-                                .toList())
-                .thenCompose(left -> left.isEmpty()
-                        ? secrets.removeWithin(path.toString().substring(1)).thenApply(done -> left)
-                        : CompletableFuture.completedFuture(left));
-    }
-
-    /** Without wiping, which would also delete named volumes outside the path that only these mount. */
-    private CompletableFuture<?> removeWorkloads(Group root, PathId path) {
-        if (root.group(path).isPresent()) {
-            return scheduler.api().deleteGroup(path, false, FORCED);
-        }
-        if (root.pod(path).isPresent()) {
-            return scheduler.api().deletePod(path, false, FORCED);
-        }
-        return root.app(path).isPresent() ? scheduler.api().deleteApp(path, false, FORCED) : CompletableFuture.allOf();
-    }
-
-    private static Stream<String> tasks(MasterView view, PathId path) {
-        return view.frameworks().stream()
-                .flatMap(framework -> framework.tasks().stream())
-                .filter(task -> !task.state().terminal()
-                        && Owners.ofTask(task.id().value()).isWithin(path))
-                .map(task -> "the task " + task.id().value());
+        return new PreviewRemoval(master, scheduler, jobs, secrets).clear(path);
     }
 }

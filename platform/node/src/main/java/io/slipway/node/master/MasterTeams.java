@@ -22,6 +22,7 @@ import io.slipway.mesosapi.Pools;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.scheduler.Scheduler;
+import io.slipway.volumes.TeamDisks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

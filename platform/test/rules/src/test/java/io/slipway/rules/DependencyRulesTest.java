@@ -83,6 +83,7 @@ class DependencyRulesTest {
             may("services", "endpoints membership replication http runtime " + API),
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
             may("overview", "master scheduler jobs placement events replication http runtime resources " + API),
+            may("volumes", "access master scheduler placement replication http runtime resources " + API),
             may(
                     "topology",
                     "dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),
@@ -95,7 +96,7 @@ class DependencyRulesTest {
                     "problems",
                     "json http runtime replication overview master scheduler jobs endpoints mesosapi marathonapi resources"),
             may("alerts", "json http runtime replication membership"),
-            may("folders", "json http runtime replication membership marathonapi resources"),
+            may("folders", "access master scheduler jobs membership replication http runtime resources " + API),
             may("history", "json http runtime master scheduler endpoints mesosapi marathonapi resources"),
             may("backups", "json http runtime replication membership jobs"),
             may("ui", "http"),
@@ -122,7 +123,7 @@ class DependencyRulesTest {
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
                             + " autoscale overview topology output probes frontdoor ui membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
-                            + " problems alerts folders history backups resources "
+                            + " problems alerts folders history backups volumes resources "
                             + API)));
 
     /** Packages that hold decisions only: no sockets, files, threads or clocks. */

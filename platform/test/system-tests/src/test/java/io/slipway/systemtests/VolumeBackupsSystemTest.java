@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Scheduled backups of volumes, from the schedule to the restore after every node was lost. */
 @SystemTest(defaultPorts = true)
 @Needs(Need.RESTIC)
-@LongTest(guards = {"overview", "agent", "cassandra"})
+@LongTest(guards = {"volumes", "agent", "cassandra"})
 class VolumeBackupsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String VOLUME =

@@ -1,0 +1,184 @@
+package io.slipway.volumes;
+
+import io.slipway.http.HttpResponse;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Retry;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The progress of one backup, restore or move, which its thread shares with the client's requests. Thread-safe. */
+final class Transfer {
+    /** Shorter than an agent keeps a session. */
+    private static final Duration ABANDONED = Duration.ofSeconds(45);
+
+    private static final Retry POLL = Retry.doubling(Duration.ofMillis(5), Duration.ofMillis(250));
+
+    private final String id;
+    private final PathId app;
+    private final Order order;
+    private final Clock clock;
+    private final AtomicLong bytes = new AtomicLong();
+    private final CompletableFuture<Integer> clientDone = new CompletableFuture<>();
+    private volatile Set<PathId> others = Set.of();
+    private volatile Stage stage = new Stage("running", "starting");
+    private volatile AgentVolumes.@Nullable Session session;
+    private volatile long usedNanos;
+    private volatile boolean cancelled;
+
+    /**
+     * What the client asks for.
+     *
+     * @param kind {@code backup}, {@code restore}, {@code move}, {@code create} or {@code accept}
+     * @param volume its id; to create one, its full name
+     * @param engine to create one: the volume of an engine whose data it gets
+     * @param archive to create one: whether the client sends its content
+     * @param agentId of the volume, if several have its id
+     * @param live for a backup: the instance keeps running
+     * @param from for a restore: another volume of the app, in place of an upload
+     * @param to for a move, a new volume or a lost one: the id or host of a node; null for any
+     */
+    record Order(
+            String kind,
+            String volume,
+            @Nullable String agentId,
+            @Nullable Boolean live,
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String engine,
+            @Nullable Boolean archive,
+            @Nullable FromBackup backup) {}
+
+    /** A scheduled backup as the source of a restore, with the app and the origin of its volume. */
+    record FromBackup(String app, String origin, long number) {}
+
+    /**
+     * @param state {@code running}, {@code open} while the client has to send or read, {@code done} or {@code
+     * failed}
+     */
+    record Status(String id, String kind, String volume, String state, String message, long bytes) {}
+
+    private record Stage(String state, String message) {}
+
+    Transfer(String id, PathId app, Order order, Clock clock) {
+        this.id = id;
+        this.app = app;
+        this.order = order;
+        this.clock = clock;
+    }
+
+    PathId app() {
+        return app;
+    }
+
+    /** From now on it also copies volumes of these apps and groups. */
+    void include(Set<PathId> owners) {
+        others = owners;
+    }
+
+    boolean concerns(PathId owner) {
+        return app.equals(owner) || others.contains(owner);
+    }
+
+    Order order() {
+        return order;
+    }
+
+    Status status() {
+        Stage now = stage;
+        return new Status(id, order.kind(), order.volume(), now.state(), now.message(), bytes.get());
+    }
+
+    boolean hasEnded() {
+        return Set.of("done", "failed").contains(stage.state());
+    }
+
+    void step(String message) {
+        stage = new Stage("running", message);
+    }
+
+    void end(boolean done, String message) {
+        stage = new Stage(done ? "done" : "failed", message);
+    }
+
+    void copied(long more) {
+        bytes.addAndGet(more);
+    }
+
+    void cancel() {
+        cancelled = true;
+    }
+
+    /** Lets the client use a session. */
+    void open(AgentVolumes.Session opened) {
+        usedNanos = clock.nanoTime();
+        session = opened;
+        stage = new Stage("open", "copying");
+    }
+
+    /** Completes with the exit code when the client has read everything, or with 0 when it has sent everything. */
+    CompletableFuture<Integer> clientDone() {
+        return clientDone;
+    }
+
+    /** Blocks until the condition holds; fails when the transfer is cancelled or its client has gone. */
+    void await(BooleanSupplier condition) {
+        boolean unused = POLL.poll(
+                () -> {
+                    if (cancelled) {
+                        throw new ApiError(409, "it was cancelled");
+                    }
+                    if (session != null && !clientDone.isDone() && clock.nanoTime() - usedNanos > ABANDONED.toNanos()) {
+                        throw new ApiError(409, "its client was silent for " + ABANDONED.toSeconds() + " s");
+                    }
+                    return condition.getAsBoolean();
+                },
+                holds -> holds);
+    }
+
+    private AgentVolumes.Session session(String kind) {
+        AgentVolumes.Session open = session;
+        if (open == null || hasEnded() || !order.kind().equals(kind)) {
+            throw new ApiError(409, "this " + order.kind() + " does not wait for that: " + stage.message());
+        }
+        usedNanos = clock.nanoTime();
+        return open;
+    }
+
+    CompletableFuture<HttpResponse.Full> download(long from) {
+        AgentVolumes.Session open = session("backup");
+        return open.send("GET", "&from=" + from, new byte[0])
+                .thenApply(response -> {
+                    AgentVolumes.Output output = open.output(response);
+                    copied(output.bytes().length);
+                    if (output.exitCode() != null) {
+                        clientDone.complete(output.exitCode());
+                    }
+                    return response;
+                })
+                .whenComplete((response, failure) -> {
+                    if (failure != null) {
+                        clientDone.completeExceptionally(failure);
+                    }
+                });
+    }
+
+    CompletableFuture<HttpResponse.Full> upload(long offset, byte[] piece) {
+        return session(order.kind().equals("create") ? "create" : "restore")
+                .send("POST", "&at=" + offset, piece)
+                .thenApply(response -> {
+                    if (response.status() == 204) {
+                        bytes.set(offset + piece.length);
+                        if (piece.length == 0) {
+                            clientDone.complete(0);
+                        }
+                    }
+                    return response;
+                });
+    }
+}

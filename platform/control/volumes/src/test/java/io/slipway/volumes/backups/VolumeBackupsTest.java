@@ -1,0 +1,254 @@
+package io.slipway.volumes.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.agent.BackupCalls;
+import io.slipway.replication.memory.MemoryDisk;
+import io.slipway.replication.memory.MemoryLog;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.metrics.Metrics;
+import io.slipway.runtime.testing.SimulatedTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class VolumeBackupsTest implements DataNodes {
+    private static final Node NODE = new Node("a1", "host");
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final MemoryDisk disk = new MemoryDisk();
+    private final List<DataVolume> volumes = new ArrayList<>();
+    private final List<BackupCalls.Take> orders = new ArrayList<>();
+    private final List<CompletableFuture<BackupCalls.Taken>> results = new ArrayList<>();
+    private final BackupCalls.Snapshot snapshot = new BackupCalls.Snapshot(7, Instant.EPOCH, 1);
+    private String series = "first";
+    private long runs;
+    private boolean paused;
+    private MemoryLog log;
+    private VolumeBackups backups;
+
+    @Override
+    public CompletableFuture<List<DataVolume>> volumes() {
+        return CompletableFuture.completedFuture(List.copyOf(volumes));
+    }
+
+    @Override
+    public CompletableFuture<List<Node>> nodes() {
+        return CompletableFuture.completedFuture(List.of(NODE));
+    }
+
+    @Override
+    public CompletableFuture<?> check(Node node, BackupCalls.Location location) {
+        return series.equals("lacking")
+                ? CompletableFuture.failedFuture(new ApiError(409, "node host: no restic"))
+                : CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletableFuture<BackupCalls.Taken> take(Node node, BackupCalls.Take order) {
+        orders.add(order);
+        results.add(new CompletableFuture<>());
+        return results.get(results.size() - 1);
+    }
+
+    @Override
+    public CompletableFuture<BackupCalls.Snapshots> snapshots(BackupCalls.Repository repository) {
+        return CompletableFuture.completedFuture(
+                new BackupCalls.Snapshots(repository.path().contains("/first/") ? List.of(snapshot) : List.of()));
+    }
+
+    @BeforeEach
+    void start() {
+        log = MemoryLog.single(disk);
+        backups = new VolumeBackups(new ComponentContext(time.newLoop("backups"), Ids.secure(), new Metrics()), log);
+        backups.workWith(this);
+        backups.follow(() -> Optional.of(new ClusterBackups(
+                new BackupCalls.Location("/b", "", "", "", "", series),
+                new BackupCalls.Keep(1, 0),
+                runs,
+                true,
+                paused,
+                Optional.empty())));
+        log.start();
+        time.settle();
+        assertThat(done(backups.set(true))).isEmpty();
+    }
+
+    private <T> T done(CompletableFuture<T> result) {
+        time.settle();
+        assertThat(result).isDone();
+        return result.join();
+    }
+
+    private void add(String app, int index, DataVolume.Kind kind, List<Map<String, String>> users) {
+        volumes.add(new DataVolume(
+                app + index,
+                "f",
+                app + index,
+                new DataVolume.Title(app, app, index, "data"),
+                kind,
+                NODE,
+                users,
+                false));
+    }
+
+    private void add(String app, int index) {
+        add(app, index, DataVolume.Kind.PRESENT, List.of(Map.of()));
+    }
+
+    private void round() {
+        runs++;
+        time.advance(Duration.ofSeconds(1));
+    }
+
+    private void succeed(int order) {
+        results.get(order).complete(new BackupCalls.Taken(snapshot, Duration.ZERO, ""));
+        time.settle();
+    }
+
+    private DataListing listing() {
+        return done(backups.list(any -> true));
+    }
+
+    @Test
+    void replicasTakeTurnsAndANewLeaderEndsTheRound() {
+        add("/bank/db", 0);
+        add("/bank/db", 1);
+        add("/shop/db", 0);
+        add("/cache", 0, DataVolume.Kind.PRESENT, List.of(Map.of("SLIPWAY_BACKUP_OFF", "true")));
+        add("/host", 0, DataVolume.Kind.HOST_PATH, List.of(Map.of()));
+        round();
+        assertThat(orders).map(BackupCalls.Take::id).containsExactly("/bank/db0", "/shop/db0");
+        succeed(0);
+        succeed(1);
+        assertThat(orders)
+                .map(order -> order.repository().password())
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+        assertThat(listing().completedRun()).isZero();
+
+        log.takeSnapshots();
+        time.settle();
+        log.loseLeadership(0);
+        time.settle();
+        assertThat(results.get(2)).isCancelled();
+        log.crash();
+        start();
+        time.advance(Duration.ofSeconds(1));
+        assertThat(orders).hasSize(4).last().isEqualTo(orders.get(2));
+        succeed(3);
+        assertThat(listing().completedRun()).isEqualTo(1);
+        assertThat(listing().volumes())
+                .map(row -> row.last().isPresent())
+                .containsExactly(true, true, false, false, true);
+    }
+
+    @Test
+    void anOrphanIsBackedUpUnlessItsDefinitionHadSwitchedThatOff() {
+        add("/kafka", 0, DataVolume.Kind.PRESENT, List.of(Map.of("SLIPWAY_BACKUP_OFF", "true")));
+        round();
+        volumes.clear();
+        add("/kafka", 0, DataVolume.Kind.PRESENT, List.of());
+        add("/shop/db", 0, DataVolume.Kind.PRESENT, List.of());
+        log.crash();
+        start();
+        round();
+        assertThat(orders).map(BackupCalls.Take::id).containsExactly("/shop/db0");
+        succeed(0);
+        assertThat(listing().completedRun()).isEqualTo(2);
+        assertThat(listing().volumes()).map(DataListing.DataRow::skipped).containsExactly(true, false);
+
+        volumes.clear();
+        add("/kafka", 0);
+        round();
+        assertThat(orders).map(BackupCalls.Take::id).endsWith("/kafka0");
+    }
+
+    @Test
+    void aFailureIsAProblemUntilARetrySucceeds() {
+        add("/shop/db", 0);
+        round();
+        results.get(0).completeExceptionally(new ApiError(422, "it is full"));
+        time.advance(Duration.ofMinutes(1));
+        assertThat(listing().completedRun()).isEqualTo(1);
+        assertThat(orders).hasSize(1);
+        time.advance(Duration.ofHours(2));
+        assertThat(backups.problems())
+                .allMatch(one -> one.path().equals("/shop/db"))
+                .map(Problem::kind)
+                .containsExactly("volume-backup-failed", "volume-backup-old");
+        succeed(1);
+        assertThat(backups.problems()).isEmpty();
+
+        volumes.clear();
+        series = "lacking";
+        round();
+        assertThat(listing().volumes()).map(DataListing.DataRow::state).containsExactly("removed");
+        assertThat(backups.problems()).map(Problem::kind).containsExactly("volume-backup-impossible");
+    }
+
+    @Test
+    void aCopyOfTheClusterReadsTheBackupsOfTheOriginalAndNeverWritesThere() {
+        add("/shop/db", 0);
+        paused = true;
+        round();
+        assertThat(orders).isEmpty();
+        assertThat(done(backups.find("/shop/db", "/shop/db0")).snapshots()).containsExactly(snapshot);
+        assertThat(backups.lastBackup("/shop/db0")).contains(snapshot.time());
+        assertThatThrownBy(() -> done(backups.find("/bank/db", "/shop/db0")))
+                .hasMessageContaining("/bank/db has no volume");
+
+        paused = false;
+        series = "second";
+        round();
+        assertThat(orders.get(0).repository().path()).startsWith("volumes/second/");
+        assertThat(orders.get(0).earlier())
+                .singleElement()
+                .matches(one -> one.path().startsWith("volumes/first/"));
+        assertThat(done(backups.find("/shop/db", "/shop/db0")).repository().path())
+                .startsWith("volumes/first/");
+    }
+
+    @Test
+    void oneUserOfASharedVolumeCannotLeaveOutTheFilesOfAnother() {
+        add(
+                "/shop",
+                -1,
+                DataVolume.Kind.PRESENT,
+                List.of(
+                        Map.of(
+                                "SLIPWAY_BACKUP_ONLY",
+                                "a",
+                                "SLIPWAY_BACKUP_EXCLUDE",
+                                "b, c",
+                                "SLIPWAY_BACKUP_OFF",
+                                "true"),
+                        Map.of("SLIPWAY_BACKUP_EXCLUDE", "c")));
+        round();
+        assertThat(orders.get(0).rules().only()).isEmpty();
+        assertThat(orders.get(0).rules().exclude()).containsExactly("c");
+    }
+
+    @Test
+    void theBackupsOfARemovedTeamBelongToTheRoot() {
+        add("/shop/db", 0);
+        round();
+        succeed(0);
+        volumes.clear();
+        assertThat(done(backups.disown(PathId.absolute("/shop")))).containsExactly("/shop/db0");
+        assertThat(done(backups.list(app -> app.startsWith("/shop"))).volumes()).isEmpty();
+        assertThat(backups.find("/shop/db", "/shop/db0")).isCompletedExceptionally();
+        assertThat(done(backups.find("/", "/shop/db0")).snapshots()).containsExactly(snapshot);
+    }
+}
