@@ -49,10 +49,8 @@ record AgentVolumes(String host, CompletionStage<Optional<HttpHandler>> route) {
         return response;
     }
 
-    /** Blocks. */
-    Session open(String name, Object call) {
-        return new Session(
-                this, call(name, call, VolumeCalls.Session.class).join().id());
+    CompletableFuture<Session> open(String name, Object call) {
+        return call(name, call, VolumeCalls.Session.class).thenApply(opened -> new Session(this, opened.id()));
     }
 
     /** @param data in Base64 */
@@ -78,9 +76,9 @@ record AgentVolumes(String host, CompletionStage<Optional<HttpHandler>> route) {
             return agent.send(method, "/exec/" + id + "?task=" + VolumeCalls.TASK + query, body);
         }
 
-        /** Blocks for some seconds if there is none. */
-        Output read(long from) {
-            return output(send("GET", "&from=" + from, new byte[0]).join());
+        /** Takes some seconds if there is none. */
+        CompletableFuture<Output> read(long from) {
+            return send("GET", "&from=" + from, new byte[0]).thenApply(this::output);
         }
 
         Output output(HttpResponse.Full response) {
@@ -91,13 +89,18 @@ record AgentVolumes(String host, CompletionStage<Optional<HttpHandler>> route) {
             return output;
         }
 
-        /** Blocks. No bytes end the input. Returns false if the agent is behind. */
-        boolean offer(byte[] bytes) {
-            HttpResponse.Full response = send("POST", "", bytes).join();
-            if (response.status() == 404) {
-                Output unused = read(0); // fails with the cause
-            }
-            return response.status() != BUSY && agent.checked(response).status() == 204;
+        /** No bytes end the input. Returns false if the agent is behind. */
+        CompletableFuture<Boolean> offer(byte[] bytes) {
+            return send("POST", "", bytes).thenCompose(response -> {
+                // Reading from a session that has ended fails with the cause.
+                CompletableFuture<?> cause = response.status() == 404 ? read(0) : CompletableFuture.allOf();
+                return cause.thenApply(none ->
+                        response.status() != BUSY && agent.checked(response).status() == 204);
+            });
+        }
+
+        CompletableFuture<VolumeCalls.Session> install() {
+            return agent.call("install", new VolumeCalls.Session(id), VolumeCalls.Session.class);
         }
 
         @Override

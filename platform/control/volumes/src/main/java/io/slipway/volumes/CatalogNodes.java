@@ -9,6 +9,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Retry;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.operations.VolumeOperations;
@@ -135,17 +136,18 @@ record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
         return catalog.agent(node.id(), node.host());
     }
 
-    private static <T> CompletableFuture<T> session(Supplier<AgentVolumes.Session> opener, Class<T> answer) {
+    private static <T> CompletableFuture<T> session(
+            Supplier<CompletableFuture<AgentVolumes.Session>> opener, Class<T> answer) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Daemons.start("volume-backup", () -> {
-            try (AgentVolumes.Session session = opener.get()) {
+            try (AgentVolumes.Session session = opener.get().join()) {
                 ByteArrayOutputStream bytes = new ByteArrayOutputStream();
                 long next = 0;
                 while (!result.isDone()) {
                     long from = next;
                     AgentVolumes.Output output = RETRY.call(
-                            () -> session.read(from),
-                            failure -> !(failure instanceof ApiError ended && ended.status() == 422));
+                            () -> session.read(from).join(),
+                            failure -> !(Failures.cause(failure) instanceof ApiError ended && ended.status() == 422));
                     bytes.writeBytes(output.bytes());
                     next = output.next();
                     if (output.exitCode() != null) {
@@ -153,7 +155,7 @@ record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
                     }
                 }
             } catch (RuntimeException e) {
-                result.completeExceptionally(e);
+                result.completeExceptionally(Failures.cause(e));
             }
         });
         return result;

@@ -2,17 +2,18 @@ package io.slipway.volumes;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.NamedVolume;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.placement.Node;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
-import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.VolumeNames;
+import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.scheduler.volume.NodeChoice;
+import io.slipway.volumes.Effect.Agent;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,76 +23,97 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the {@link Transfer} that creates a named volume. The name is recorded last, so no task can get the
- * volume before its content is complete.
+ * The state machine that creates a named volume: empty, from an upload, or from the volume of an engine. The name is
+ * recorded last, so no task can get the volume before its content is complete.
  */
-record Creation(VolumeCatalog catalog, String framework, Transfer transfer, ComponentContext context) {
-    void run() {
-        String name = transfer.order().volume();
-        try {
-            create(name);
-            context.events().log("volume-created", "app", transfer.app().toString(), "volume", name);
-            transfer.end(true, "");
-        } catch (RuntimeException e) {
-            transfer.end(false, String.valueOf(Failures.cause(e).getMessage()));
-        }
+final class Creation extends TransferCore {
+    private final Transfer.Order order;
+    private final PathId group;
+    private final String framework;
+    private final List<VolumeLocation> existing;
+    private final String unique;
+
+    /** @param unique a random part for its id */
+    Creation(Transfer.Order order, PathId group, String framework, List<VolumeLocation> existing, String unique) {
+        this.order = order;
+        this.group = group;
+        this.framework = framework;
+        this.existing = existing;
+        this.unique = unique;
     }
 
-    private void create(String name) {
-        catalog.scheduler()
-                .volumes(all -> {
-                    all.naming().requireFree(name, "");
-                    return name;
-                })
-                .join();
-        Optional<EngineSearch.EngineVolume> source =
-                Optional.ofNullable(transfer.order().engine()).map(this::source);
-        // Tasks may have it already; and a copy out of a virtual machine would lose the owners of its files.
-        Optional<EngineSearch.EngineVolume> kept = source.filter(one -> one.volume() != null
-                || node(one.agentId()).attributes().values().containsKey("container-vm"));
-        Node node = node(kept.map(EngineSearch.EngineVolume::agentId)
-                .orElse(transfer.order().to()));
-        if (kept.isEmpty()) {
-            var unused = NodeChoice.admitted(catalog.master().fleet().join(), transfer.app(), List.of(node));
-        }
-        String unique = context.ids().hex(4);
-        String id = VolumeNames.id(transfer.app(), NamedVolume.shortName(name), VolumeLocation.NO_INSTANCE, unique);
-        AgentVolumes agent = catalog.agent(node.agentId().value(), node.hostname());
-        if (source.isPresent()
-                ? kept.isEmpty()
-                : Boolean.TRUE.equals(transfer.order().archive())) {
-            Copying copying = new Copying(transfer);
-            try (AgentVolumes.Session writing =
-                    agent.open("write", new VolumeCalls.Write(framework, id, null, true, source.isPresent(), "0"))) {
-                source.ifPresentOrElse(
-                        one -> copying.copy(
-                                one.name(),
-                                catalog.agent(one.agentId(), one.host())
-                                        .open("export", new VolumeCalls.EngineName(one.name())),
-                                writing),
-                        () -> transfer.open(writing));
-                copying.awaitUnpacked(writing);
-                copying.install(writing);
+    @Override
+    void begin() {
+        String engine = order.engine();
+        decide("requireFree", this::requireFree, free -> {
+            if (engine == null) {
+                place(Optional.empty());
+            } else {
+                ask(new Effect.FindInEngines(engine), found -> place(Optional.of(source(engine, found))));
             }
-        } else if (source.isEmpty()) {
-            agent.call("create", new VolumeCalls.Delete(framework, id), VolumeCalls.Delete.class)
-                    .join();
-        }
-        catalog.scheduler()
-                .volumes(all -> all.naming()
-                        .create(
-                                name,
-                                node,
-                                kept.map(EngineSearch.EngineVolume::name).orElse(null),
-                                unique))
-                .join();
-        catalog.of(transfer.app()).join(); // which tells the agent where the data of a volume in its engine is
+        });
     }
 
-    private EngineSearch.EngineVolume source(String engine) {
-        String to = transfer.order().to();
-        EngineSearch.EngineVolumes found =
-                new EngineSearch(catalog).find(engine).join();
+    private boolean requireFree(VolumeOperations all) {
+        all.naming().requireFree(order.volume(), "");
+        return true;
+    }
+
+    private void place(Optional<EngineSearch.EngineVolume> source) {
+        ask(new Effect.ReadFleet(), fleet -> {
+            // Tasks may have it already; and a copy out of a virtual machine would lose the owners of its files.
+            Optional<EngineSearch.EngineVolume> kept = source.filter(one -> one.volume() != null
+                    || node(fleet, one.agentId()).attributes().values().containsKey("container-vm"));
+            if (kept.isPresent()) {
+                name(node(fleet, kept.get().agentId()), kept.get().name());
+            } else {
+                Node node = node(fleet, order.to());
+                var unused = NodeChoice.admitted(fleet, group, List.of(node));
+                fill(new Agent(node.agentId().value(), node.hostname()), source, () -> name(node, null));
+            }
+        });
+    }
+
+    private void fill(Agent agent, Optional<EngineSearch.EngineVolume> source, Runnable then) {
+        String id = VolumeNames.id(group, NamedVolume.shortName(order.volume()), VolumeLocation.NO_INSTANCE, unique);
+        if (source.isEmpty() && !Boolean.TRUE.equals(order.archive())) {
+            ask(new Effect.Change(agent, "create", new VolumeCalls.Delete(framework, id)), created -> then.run());
+            return;
+        }
+        open(agent, "write", new VolumeCalls.Write(framework, id, null, true, source.isPresent(), "0"), writing -> {
+            if (source.isEmpty()) {
+                emit(new Effect.Share(writing));
+                complete(writing, then);
+                return;
+            }
+            String name = source.get().name();
+            open(
+                    new Agent(source.get().agentId(), source.get().host()),
+                    "export",
+                    new VolumeCalls.EngineName(name),
+                    reading -> copy(name, reading, writing, () -> complete(writing, then)));
+        });
+    }
+
+    /** The search at the end tells the agent where the data of a volume in its engine is. */
+    private void name(Node node, @Nullable String engine) {
+        decide(
+                "create",
+                all -> all.naming().create(order.volume(), node, engine, unique),
+                created -> ask(new Effect.Find(group, null), found -> {
+                    emit(new Effect.Event(
+                            "volume-created", List.of("app", group.toString(), "volume", order.volume())));
+                    emit(new Effect.End(true, ""));
+                }));
+    }
+
+    @Override
+    void abort(String reason) {
+        emit(new Effect.End(false, reason));
+    }
+
+    private EngineSearch.EngineVolume source(String engine, EngineSearch.EngineVolumes found) {
+        String to = order.to();
         List<EngineSearch.EngineVolume> all = found.volumes().stream()
                 .filter(one ->
                         found.volumes().size() == 1 || to == null || to.equals(one.host()) || to.equals(one.agentId()))
@@ -120,11 +142,10 @@ record Creation(VolumeCatalog catalog, String framework, Transfer transfer, Comp
     }
 
     /** Its users are not known yet. They may mount other volumes of the group too, and most have images. */
-    private Node node(@Nullable String wanted) {
-        Fleet fleet = catalog.master().fleet().join();
-        String team = transfer.app().segments().stream().findFirst().orElse("");
-        Set<AgentId> ofGroup = catalog.scheduler().snapshot().volumes().stream()
-                .filter(one -> one.names().stream().map(NamedVolume::groupOf).anyMatch(transfer.app()::equals))
+    private Node node(Fleet fleet, @Nullable String wanted) {
+        String team = group.segments().stream().findFirst().orElse("");
+        Set<AgentId> ofGroup = existing.stream()
+                .filter(one -> one.names().stream().map(NamedVolume::groupOf).anyMatch(group::equals))
                 .map(VolumeLocation::agentId)
                 .collect(Collectors.toSet());
         return fleet.agents().stream()

@@ -4,6 +4,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.agent.VolumeCalls;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.volumes.backups.VolumeBackups;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class TeamVolumes {
             Master master,
             Function<String, CompletionStage<Optional<HttpHandler>>> agents,
             VolumeBackups backups) {
-        this.catalog = new VolumeCatalog(scheduler, master, agents, backups);
+        this.catalog = new VolumeCatalog(scheduler, master, agents, backups, Blocking.THREADS);
     }
 
     /** Asks the connected agents. */

@@ -3,28 +3,25 @@ package io.slipway.volumes;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
-import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of one backup, restore or move, which its thread shares with the client's requests. Thread-safe. */
+/** The progress of one backup, restore or move, which its shell shares with the client's requests. Thread-safe. */
 final class Transfer {
-    /** Shorter than an agent keeps a session. */
-    private static final Duration ABANDONED = Duration.ofSeconds(45);
-
-    private static final Retry POLL = Retry.doubling(Duration.ofMillis(5), Duration.ofMillis(250));
-
     private final String id;
     private final PathId app;
     private final Order order;
     private final Clock clock;
     private final AtomicLong bytes = new AtomicLong();
+
+    /** Completes with the exit code when the client has read everything, or with 0 when it has sent everything. */
     private final CompletableFuture<Integer> clientDone = new CompletableFuture<>();
+
     private volatile Set<PathId> others = Set.of();
     private volatile Stage stage = new Stage("running", "starting");
     private volatile AgentVolumes.@Nullable Session session;
@@ -121,24 +118,21 @@ final class Transfer {
         stage = new Stage("open", "copying");
     }
 
-    /** Completes with the exit code when the client has read everything, or with 0 when it has sent everything. */
-    CompletableFuture<Integer> clientDone() {
-        return clientDone;
-    }
-
-    /** Blocks until the condition holds; fails when the transfer is cancelled or its client has gone. */
-    void await(BooleanSupplier condition) {
-        boolean unused = POLL.poll(
-                () -> {
-                    if (cancelled) {
-                        throw new ApiError(409, "it was cancelled");
-                    }
-                    if (session != null && !clientDone.isDone() && clock.nanoTime() - usedNanos > ABANDONED.toNanos()) {
-                        throw new ApiError(409, "its client was silent for " + ABANDONED.toSeconds() + " s");
-                    }
-                    return condition.getAsBoolean();
-                },
-                holds -> holds);
+    Effect.Client client() {
+        boolean stopped = cancelled;
+        Duration silence = session == null ? Duration.ZERO : Duration.ofNanos(clock.nanoTime() - usedNanos);
+        if (!clientDone.isDone()) {
+            return new Effect.Client(stopped, silence, null, null);
+        }
+        return clientDone
+                .handle((exitCode, failure) -> new Effect.Client(
+                        stopped,
+                        Duration.ZERO,
+                        exitCode,
+                        failure == null
+                                ? null
+                                : String.valueOf(Failures.cause(failure).getMessage())))
+                .join();
     }
 
     private AgentVolumes.Session session(String kind) {

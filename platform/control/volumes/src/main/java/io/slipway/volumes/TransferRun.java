@@ -7,69 +7,73 @@ import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.placement.Node;
-import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.operations.VolumeOperations;
+import io.slipway.volumes.Effect.Agent;
+import io.slipway.volumes.Effect.Session;
+import io.slipway.volumes.VolumeCatalog.Item;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out one {@link Transfer}, on a thread of its own. Data changes in one step at the end: a restore
- * exchanges two
+ * The state machine of a transfer of an existing volume. Data changes in one step at the end: a restore exchanges two
  * folders, and a move writes one decision to the log. So it can end anywhere, and nothing has to be undone.
+ *
+ * <ul>
+ *   <li>A backup stops the users unless it is live, lets the client read, and checks that they have stayed stopped.
+ *   <li>A restore has the agent unpack beside the volume, then stops the users and installs. If that is another folder,
+ *       as for a lost volume, the scheduler exchanges the two.
+ *   <li>A move tries the target, stops the users, copies and installs each volume, has the scheduler exchange all of
+ *       them, and then deletes the old folders. After a failure it deletes the copies, unless it has asked for the
+ *       exchange: that may take effect without an answer.
+ *   <li>An accept tells the agent that a restored dump needs no loading.
+ * </ul>
  */
-final class TransferRun {
+final class TransferRun extends TransferCore {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-    private final VolumeCatalog catalog;
+    private final Transfer.Order order;
     private final VolumeCatalog.Found found;
-    private final VolumeCatalog.Item item;
-    private final Transfer transfer;
-    private final ComponentContext context;
-    private final Copying copying;
+    private final Item item;
     private final ChangeReview review;
-    private final Predicate<PathId> consent;
     private final String time;
+    private final String unique;
     private VolumeHolds.@Nullable Hold hold;
+
+    /** The folders that a move may have written so far. */
+    private List<VolumeLocation> written = List.of();
+
+    /** Whether it has asked for the step that changes data. */
     private boolean committing;
 
     /**
      * Prepares it.
      *
      * @param review refuses the data of an app, pod or job to a caller who may not have it
+     * @param unique a random part for the ids of new folders
      * @throws ApiError if the app has no such volume
      */
-    TransferRun(
-            VolumeCatalog catalog,
-            VolumeCatalog.Found found,
-            Transfer transfer,
-            ComponentContext context,
-            ChangeReview review,
-            Predicate<PathId> consent) {
-        this.review = review;
-        this.consent = consent;
-        this.copying = new Copying(transfer);
-        this.catalog = catalog;
+    TransferRun(Transfer.Order order, VolumeCatalog.Found found, ChangeReview review, Instant now, String unique) {
+        this.order = order;
         this.found = found;
-        this.transfer = transfer;
-        this.context = context;
-        this.item = found.get(transfer.order().volume(), transfer.order().agentId());
-        this.time = TIME.format(context.clock().now());
+        this.review = review;
+        this.item = found.get(order.volume(), order.agentId());
+        this.time = TIME.format(now);
+        this.unique = unique;
         permitted(item);
     }
 
-    private VolumeCatalog.Item permitted(VolumeCatalog.Item one) {
+    private Item permitted(Item one) {
         Stream.ofNullable(one.known()).flatMap(known -> known.users().stream()).forEach(review::checkVolumesOf);
         if (one.known() != null && one.known().location().isHostPath()) {
             throw new ApiError(
@@ -81,91 +85,153 @@ final class TransferRun {
         return one;
     }
 
-    void run() {
-        boolean done = false;
-        String message = "it ended unexpectedly; see the leader's log";
-        try {
-            message = switch (transfer.order().kind()) {
-                case "backup" -> backup();
-                case "restore" -> restore();
-                case "accept" -> accept();
-                default -> move();
-            };
-            done = true;
-        } catch (RuntimeException e) {
-            message = Failures.cause(e).getMessage()
-                    + (committing
-                            ? ". No data is lost; 'slipway volume list' shows whether it took effect"
-                            : ". The volume is unchanged");
-        } finally {
-            release();
-            String kind = transfer.order().kind();
-            String outcome = done ? "done" : "failed";
-            context.metrics().count("volumes.transfers", "kind", kind, "outcome", outcome);
-            context.events()
-                    .log(
-                            "volume-" + kind,
-                            "app",
-                            item.row().app(),
-                            "volume",
-                            item.row().id(),
-                            "outcome",
-                            outcome,
-                            "message",
-                            message);
-            transfer.end(done, message);
+    @Override
+    void begin() {
+        switch (order.kind()) {
+            case "backup" -> backup();
+            case "restore" -> restore(location());
+            case "accept" -> accept();
+            default -> move(location());
         }
     }
 
-    private String backup() {
-        boolean live = Boolean.TRUE.equals(transfer.order().live());
-        requireFolder(item);
-        VolumeHolds.Hold held =
-                live || item.known() == null ? null : stopSpare(List.of(location()), "its volume is being backed up");
-        try (AgentVolumes.Session reading = read(item.row(), live)) {
-            transfer.open(reading);
-            transfer.await(transfer.clientDone()::isDone);
-            boolean changed = transfer.clientDone().join() != 0;
-            if (held != null) {
-                awaitStop(held); // fails if a task may have run meanwhile
-            }
-            return changed ? "files changed while they were read, so the archive may be inconsistent" : "";
+    @Override
+    void abort(String reason) {
+        release();
+        if (committing) {
+            end(false, reason + ". No data is lost; 'slipway volume list' shows whether it took effect");
+        } else {
+            delete(written, true, all -> end(false, reason + ". The volume is unchanged"));
         }
+    }
+
+    private void end(boolean done, String message) {
+        release();
+        String outcome = done ? "done" : "failed";
+        emit(new Effect.Event(
+                "volume-" + order.kind(),
+                List.of("app", item.row().app(), "volume", item.row().id(), "outcome", outcome, "message", message)));
+        emit(new Effect.End(done, message));
+    }
+
+    private void backup() {
+        boolean live = Boolean.TRUE.equals(order.live());
+        requireFolder(item);
+        if (live || item.known() == null) {
+            download(live);
+        } else {
+            stopSpare(List.of(location()), "its volume is being backed up", () -> download(false));
+        }
+    }
+
+    private void download(boolean live) {
+        read(item, live, reading -> {
+            emit(new Effect.Share(reading));
+            repeat((client, again) -> {
+                Integer exitCode = client.exitCode();
+                if (client.failure() != null) {
+                    throw new ApiError(409, client.failure());
+                } else if (exitCode == null) {
+                    again.run();
+                } else if (hold == null) {
+                    downloaded(reading, exitCode);
+                } else {
+                    awaitStop(() -> downloaded(reading, exitCode)); // fails if a task may have run meanwhile
+                }
+            });
+        });
+    }
+
+    private void downloaded(Session reading, int exitCode) {
+        close(reading);
+        end(true, exitCode == 0 ? "" : "files changed while they were read, so the archive may be inconsistent");
     }
 
     /** The instance runs on until the archive has proved to be complete. */
-    private String restore() {
-        String from = transfer.order().from();
-        VolumeLocation volume = location();
-        requireNoBlockers(volume);
-        VolumeLocation target = restoredAs(volume);
-        try (AgentVolumes.Session writing = write(target, item, from != null)) {
-            if (transfer.order().backup() != null) {
-                transfer.step(
-                        "reading and verifying the backup on " + writing.agent().host());
-            } else if (from == null) {
-                transfer.open(writing);
-            } else {
-                VolumeCatalog.Item source =
-                        permitted(found.only(row -> !row.equals(item.row())).get(from, null));
-                requireLoaded(source);
-                copy(source.row(), writing);
-            }
-            copying.awaitUnpacked(writing);
-            requireNoBlockers(volume);
-            VolumeHolds.Hold held = stop(List.of(volume), "its volume is being restored");
-            transfer.await(() -> writing.offer(new byte[0]) && decide(all -> all.isStopped(held))); // keeps the session
-            committing = true;
-            copying.install(writing);
-            if (!target.equals(volume)) {
-                var unused = decide(all -> all.exchange(held, List.of(target)));
-            }
-        }
-        return transfer.order().backup() == null ? "" : dumpWarning(target);
+    private void restore(VolumeLocation volume) {
+        requireNoBlockers(volume, () -> chooseFolder(volume, target -> unpack(volume, target)));
     }
 
-    private String dumpWarning(VolumeLocation restored) {
-        return catalog.find(restored.app(), false, restored.agentId().value()::equals).join().items().stream()
+    /** A lost volume gets another node. One in the engine becomes a folder, and the engine's stays as an orphan. */
+    private void chooseFolder(VolumeLocation volume, Consumer<VolumeLocation> then) {
+        String to = order.to();
+        if (volume.lost()) {
+            relocate(List.of(volume), to, copies -> then.accept(copies.get(0)));
+        } else if (to != null
+                && !to.equals(volume.hostname())
+                && !to.equals(volume.agentId().value())) {
+            throw new ApiError(
+                    409,
+                    "it is on " + volume.hostname()
+                            + "; move it with 'slipway volume move', or if that"
+                            + " node is gone, first run 'slipway node remove "
+                            + volume.agentId() + " --force'");
+        } else if (volume.engine() == null) {
+            then.accept(volume);
+        } else {
+            decide(
+                    "requireMovable",
+                    all -> all.requireMovable(volume),
+                    same -> then.accept(same.copiedTo(volume.nextId(unique), volume.node(), List.of(), null)));
+        }
+    }
+
+    private void unpack(VolumeLocation volume, VolumeLocation target) {
+        String from = order.from();
+        write(target, item, from != null, writing -> {
+            Runnable unpacked = () -> requireNoBlockers(volume, () -> replace(volume, target, writing));
+            if (order.backup() != null) {
+                emit(new Effect.Progress(
+                        "reading and verifying the backup on " + writing.agent().host()));
+                awaitUnpacked(writing, unpacked);
+            } else if (from == null) {
+                emit(new Effect.Share(writing));
+                awaitUnpacked(writing, unpacked);
+            } else {
+                Item source =
+                        permitted(found.only(row -> !row.equals(item.row())).get(from, null));
+                requireLoaded(source);
+                copy(source, writing, () -> awaitUnpacked(writing, unpacked));
+            }
+        });
+    }
+
+    private void replace(VolumeLocation volume, VolumeLocation target, Session writing) {
+        Runnable stopped = () -> {
+            committing = true;
+            install(writing, () -> {
+                if (target.equals(volume)) {
+                    restored(target, writing);
+                } else {
+                    exchange(List.of(target), () -> restored(target, writing));
+                }
+            });
+        };
+        stop(List.of(volume), "its volume is being restored", () -> awaitStopKeeping(writing, stopped));
+    }
+
+    /** The agent would drop a session that gets no requests. */
+    private void awaitStopKeeping(Session writing, Runnable then) {
+        repeat((client, again) -> ask(new Effect.Offer(writing, new byte[0]), taken -> {
+            if (taken) {
+                ask(isStopped(), stopped -> (stopped ? then : again).run());
+            } else {
+                again.run();
+            }
+        }));
+    }
+
+    private void restored(VolumeLocation target, Session writing) {
+        close(writing);
+        if (order.backup() == null) {
+            end(true, "");
+        } else {
+            ask(new Effect.Find(target.app(), target.agentId().value()), now -> end(true, dumpWarning(target, now)));
+        }
+    }
+
+    private static String dumpWarning(VolumeLocation restored, VolumeCatalog.Found now) {
+        return now.items().stream()
                 .filter(one -> one.row().id().equals(restored.persistenceId()) && one.isStuck())
                 .map(one -> Objects.requireNonNullElse(restored.name(), restored.app()) + ": "
                         + one.row().note())
@@ -173,41 +239,25 @@ final class TransferRun {
                 .orElse("");
     }
 
-    private String accept() {
-        requireFolder(item);
-        if (!item.isUnloaded()) {
-            return "it had no restored files that waited to be loaded";
-        }
-        committing = true;
-        var unused = catalog.agent(item.row().agentId(), item.row().host())
-                .call(
-                        "accept",
-                        new VolumeCalls.Delete(found.framework(), item.row().id()),
-                        VolumeCalls.Delete.class)
-                .join();
-        return "";
+    private void requireNoBlockers(VolumeLocation volume, Runnable then) {
+        decide(
+                "blockersOfRestore",
+                all -> all.blockersOfRestore(volume),
+                clients -> ask(
+                        new Effect.AskConsent(
+                                clients.stream().filter(this::mayStop).toList()),
+                        blockers -> {
+                            requireNone(blockers, volume);
+                            then.run();
+                        }));
     }
 
-    /** A copy would pass for a whole volume. */
-    private static void requireLoaded(VolumeCatalog.Item one) {
-        if (one.isUnloaded()) {
-            throw new ApiError(
-                    409,
-                    one.row().id() + " has a restored dump that is not loaded yet; let backup.restore load it, or"
-                            + " run 'slipway volume accept' first");
-        }
-    }
-
-    private void requireNoBlockers(VolumeLocation volume) {
-        String blockers = decide(all -> all.blockersOfRestore(volume)).stream()
-                .filter(this::mayStop)
-                .filter(consent.negate())
-                .map(PathId::toString)
-                .collect(Collectors.joining(", "));
+    private static void requireNone(List<PathId> blockers, VolumeLocation volume) {
         if (!blockers.isEmpty()) {
             throw new ApiError(
                     409,
-                    blockers + " would mix the restored data with that of the other instances of " + volume.app()
+                    blockers.stream().map(PathId::toString).collect(Collectors.joining(", "))
+                            + " would mix the restored data with that of the other instances of " + volume.app()
                             + "; scale these clients to 0, and start them when all volumes are restored");
         }
     }
@@ -222,72 +272,81 @@ final class TransferRun {
         }
     }
 
-    /** A lost volume gets another node. One in the engine becomes a folder, and the engine's stays as an orphan. */
-    private VolumeLocation restoredAs(VolumeLocation volume) {
-        String unique = context.ids().hex(4);
-        String to = transfer.order().to();
-        if (volume.lost()) {
-            return relocate(List.of(volume), to, unique).get(0);
+    private void accept() {
+        requireFolder(item);
+        if (item.isUnloaded()) {
+            committing = true;
+            ask(change(Agent.of(item.row()), "accept", item.row().id()), accepted -> end(true, ""));
+        } else {
+            end(true, "it had no restored files that waited to be loaded");
         }
-        if (to != null
-                && !to.equals(volume.hostname())
-                && !to.equals(volume.agentId().value())) {
-            throw new ApiError(
-                    409,
-                    "it is on " + volume.hostname()
-                            + "; move it with 'slipway volume move', or if that"
-                            + " node is gone, first run 'slipway node remove "
-                            + volume.agentId() + " --force'");
-        }
-        return volume.engine() == null
-                ? volume
-                : decide(all -> all.requireMovable(volume))
-                        .copiedTo(volume.nextId(unique), volume.node(), List.of(), null);
     }
 
-    private String move() {
-        VolumeLocation volume = location();
+    private void move(VolumeLocation volume) {
         requireFolder(item);
-        List<VolumeLocation> volumes = decide(all -> all.together(volume));
-        transfer.include(volumes.stream().map(VolumeLocation::app).collect(Collectors.toSet()));
-        VolumeCatalog.Found here =
-                catalog.find(PathId.ROOT, false, item.row().agentId()::equals).join();
-        List<VolumeCatalog.Item> sources = volumes.stream()
-                .map(one -> permitted(here.get(one.persistenceId(), null)))
-                .toList();
-        sources.forEach(TransferRun::requireFolder);
-        sources.forEach(TransferRun::requireLoaded);
-        String unique = context.ids().hex(4);
-        List<VolumeLocation> copies = relocate(volumes, transfer.order().to(), unique);
-        VolumeLocation target = copies.get(0);
-        write(target, sources.get(0), true).close(); // no instance stops for a node that cannot take its data
-        VolumeHolds.Hold held = stopSpare(volumes, "its volumes are being moved to " + target.hostname());
-        try {
-            for (int i = 0; i < volumes.size(); i++) {
-                try (AgentVolumes.Session writing = write(copies.get(i), sources.get(i), true)) {
-                    copy(sources.get(i).row(), writing);
-                    copying.awaitUnpacked(writing);
-                    copying.install(writing);
-                }
-            }
-            List<VolumeLocation> now = relocate(
-                    decide(all -> all.together(volume)), target.agentId().value(), unique);
-            if (!places(now).equals(places(copies))) {
-                throw new ApiError(409, "the disks of " + target.hostname() + " were taken meanwhile; try again");
-            }
-            awaitStop(held);
-            committing = true;
-            var unused = decide(all -> all.exchange(held, now));
-        } finally {
-            release();
-            if (!committing) {
-                copies.forEach(this::delete);
-            }
+        decide("together", all -> all.together(volume), volumes -> {
+            emit(new Effect.Include(volumes.stream().map(VolumeLocation::app).collect(Collectors.toSet())));
+            ask(new Effect.Find(PathId.ROOT, item.row().agentId()), here -> {
+                List<Item> sources = volumes.stream()
+                        .map(one -> permitted(here.get(one.persistenceId(), null)))
+                        .toList();
+                sources.forEach(TransferRun::requireFolder);
+                sources.forEach(TransferRun::requireLoaded);
+                relocate(volumes, order.to(), copies -> tryTarget(new Move(volumes, sources, copies)));
+            });
+        });
+    }
+
+    /** The volumes that move together, their folders, and their new places; all in one order. */
+    private record Move(List<VolumeLocation> volumes, List<Item> sources, List<VolumeLocation> copies) {
+        VolumeLocation target() {
+            return copies.get(0);
         }
-        transfer.step("deleting the data on " + volume.hostname());
-        return volumes.stream().map(this::delete).toList().contains(false)
-                ? "the old data may be left on " + volume.hostname() + "; 'slipway volume list --orphans' shows it"
-                : "";
+    }
+
+    /** No instance stops for a node that cannot take its data. */
+    private void tryTarget(Move move) {
+        write(move.target(), move.sources().get(0), true, trial -> {
+            close(trial);
+            stopSpare(
+                    move.volumes(),
+                    "its volumes are being moved to " + move.target().hostname(),
+                    () -> {
+                        written = move.copies();
+                        copyVolume(move, 0);
+                    });
+        });
+    }
+
+    private void copyVolume(Move move, int index) {
+        if (index == move.sources().size()) {
+            VolumeLocation volume = location();
+            decide(
+                    "together",
+                    all -> all.together(volume),
+                    volumes -> relocate(volumes, move.target().agentId().value(), now -> commit(move, now)));
+            return;
+        }
+        Item source = move.sources().get(index);
+        write(
+                move.copies().get(index),
+                source,
+                true,
+                writing -> copy(source, writing, () -> complete(writing, () -> copyVolume(move, index + 1))));
+    }
+
+    /** @param now where the scheduler would put the volumes now */
+    private void commit(Move move, List<VolumeLocation> now) {
+        if (!places(now).equals(places(move.copies()))) {
+            throw new ApiError(409, "the disks of " + move.target().hostname() + " were taken meanwhile; try again");
+        }
+        String host = location().hostname();
+        String left = "the old data may be left on " + host + "; 'slipway volume list --orphans' shows it";
+        awaitStop(() -> exchange(now, () -> {
+            release();
+            emit(new Effect.Progress("deleting the data on " + host));
+            delete(move.volumes(), true, all -> end(true, all ? "" : left));
+        }));
     }
 
     private static List<String> places(List<VolumeLocation> volumes) {
@@ -296,14 +355,26 @@ final class TransferRun {
                 .toList();
     }
 
-    private List<VolumeLocation> relocate(List<VolumeLocation> volumes, @Nullable String to, String unique) {
-        Fleet fleet = catalog.master().fleet().join();
+    private void exchange(List<VolumeLocation> copies, Runnable then) {
+        VolumeHolds.Hold held = Objects.requireNonNull(hold);
+        committing = true;
+        decide("exchange", all -> all.exchange(held, copies), exchanged -> then.run());
+    }
+
+    private void relocate(List<VolumeLocation> volumes, @Nullable String to, Consumer<List<VolumeLocation>> then) {
+        ask(new Effect.ReadFleet(), fleet -> {
+            List<Node> others = otherNodes(fleet, volumes.get(0), to);
+            decide("relocate", all -> all.relocate(volumes, fleet, others, unique), then);
+        });
+    }
+
+    private static List<Node> otherNodes(Fleet fleet, VolumeLocation volume, @Nullable String to) {
         List<Node> named = fleet.agents().stream()
                 .filter(one -> to == null || to.equals(one.id().value()) || to.equals(one.hostname()))
                 .map(Node::of)
                 .toList();
         List<Node> others = named.stream()
-                .filter(one -> !one.agentId().equals(volumes.get(0).agentId()))
+                .filter(one -> !one.agentId().equals(volume.agentId()))
                 .toList();
         if (to != null && named.isEmpty()) {
             throw new ApiError(
@@ -312,7 +383,7 @@ final class TransferRun {
         if (others.isEmpty()) {
             throw new ApiError(409, to == null ? "no other node is connected" : "it is on " + to + " already");
         }
-        return decide(all -> all.relocate(volumes, fleet, others, unique));
+        return others;
     }
 
     private VolumeLocation location() {
@@ -326,93 +397,113 @@ final class TransferRun {
         return known.location();
     }
 
-    private static void requireFolder(VolumeCatalog.Item one) {
+    private static void requireFolder(Item one) {
         if (one.row().folder() == null) {
             throw new ApiError(
                     409, one.row().id() + " cannot be read: " + one.row().note());
         }
     }
 
-    private <T> T decide(Function<VolumeOperations, T> operation) {
-        return catalog.scheduler().volumes(operation).join();
+    /** A copy would pass for a whole volume. */
+    private static void requireLoaded(Item one) {
+        if (one.isUnloaded()) {
+            throw new ApiError(
+                    409,
+                    one.row().id() + " has a restored dump that is not loaded yet; let backup.restore load it, or"
+                            + " run 'slipway volume accept' first");
+        }
     }
 
     /** Stops the instance if its service can do without it, and waits for that. */
-    private VolumeHolds.Hold stopSpare(List<VolumeLocation> volumes, String reason) {
-        if (decide(all -> volumes.stream().anyMatch(all::endangersService))) {
-            throw new ApiError(
-                    409,
-                    "another node of " + item.row().app()
-                            + " is down, so this one must not stop; try again when all are healthy");
-        }
-        VolumeHolds.Hold held = stop(volumes, reason);
-        awaitStop(held);
-        return held;
+    private void stopSpare(List<VolumeLocation> volumes, String reason, Runnable then) {
+        decide("endangersService", all -> volumes.stream().anyMatch(all::endangersService), endangers -> {
+            if (endangers) {
+                throw new ApiError(
+                        409,
+                        "another node of " + item.row().app()
+                                + " is down, so this one must not stop; try again when all are healthy");
+            }
+            stop(volumes, reason, () -> awaitStop(then));
+        });
     }
 
-    private VolumeHolds.Hold stop(List<VolumeLocation> volumes, String reason) {
-        VolumeHolds.Hold held = decide(all -> all.holdFor(volumes, reason));
-        hold = held;
-        if (decide(all -> all.stop(held))) {
-            transfer.step(
-                    item.row().instance() == null
-                            ? "stopping " + String.join(", ", item.row().users())
-                            : "stopping instance " + item.row().instance() + " of "
-                                    + item.row().app());
-        }
-        return held;
+    private void stop(List<VolumeLocation> volumes, String reason, Runnable then) {
+        VolumeCatalog.Row row = item.row();
+        decide("holdFor", all -> all.holdFor(volumes, reason), held -> {
+            hold = held;
+            decide("stop", all -> all.stop(held), wereRunning -> {
+                if (wereRunning) {
+                    emit(new Effect.Progress(
+                            row.instance() == null
+                                    ? "stopping " + String.join(", ", row.users())
+                                    : "stopping instance " + row.instance() + " of " + row.app()));
+                }
+                then.run();
+            });
+        });
     }
 
-    private void awaitStop(VolumeHolds.Hold held) {
-        transfer.await(() -> decide(all -> all.isStopped(held)));
+    private Effect.Decide<Boolean> isStopped() {
+        VolumeHolds.Hold held = Objects.requireNonNull(hold);
+        return new Effect.Decide<>("isStopped", all -> all.isStopped(held));
+    }
+
+    private void awaitStop(Runnable then) {
+        await(isStopped(), stopped -> stopped, then);
     }
 
     private void release() {
         if (hold != null) {
-            catalog.scheduler().release(hold);
+            emit(new Effect.Release(hold));
             hold = null;
         }
     }
 
-    private AgentVolumes.Session read(VolumeCatalog.Row volume, boolean live) {
-        return catalog.agent(volume.agentId(), volume.host())
-                .open("read", new VolumeCalls.Read(found.framework(), volume.id(), live));
+    private void read(Item volume, boolean live, Consumer<Session> then) {
+        VolumeCatalog.Row row = volume.row();
+        open(Agent.of(row), "read", new VolumeCalls.Read(found.framework(), row.id(), live), then);
     }
 
-    private AgentVolumes.Session write(VolumeLocation volume, VolumeCatalog.Item of, boolean setuid) {
+    private void write(VolumeLocation volume, Item of, boolean setuid, Consumer<Session> then) {
         VolumeOperations.Known known = of.known();
         boolean forImage = known != null
                 && known.users().stream().anyMatch(user -> !user.images().isEmpty());
         VolumeCalls.Write write =
                 new VolumeCalls.Write(found.framework(), volume.persistenceId(), volume.disk(), forImage, setuid, time);
-        Transfer.FromBackup backup = transfer.order().backup();
+        Transfer.FromBackup backup = order.backup();
         if (backup == null) {
-            return agent(volume).open("write", write);
+            open(Agent.of(volume), "write", write, then);
+            return;
         }
-        decide(VolumeOperations::inventory).volumes().stream()
-                .filter(source -> source.location().origin().equals(backup.origin()))
-                .forEach(source -> source.users().forEach(review::checkVolumesOf));
-        BackupCalls.Repository repository =
-                catalog.backups().find(backup.app(), backup.origin()).join().repository();
-        return agent(volume).open("restore", new BackupCalls.Restore(write, repository, backup.number()));
+        decide("inventory", VolumeOperations::inventory, inventory -> {
+            inventory.volumes().stream()
+                    .filter(source -> source.location().origin().equals(backup.origin()))
+                    .forEach(source -> source.users().forEach(review::checkVolumesOf));
+            ask(new Effect.FindBackup(backup), repository -> {
+                BackupCalls.Restore restore = new BackupCalls.Restore(write, repository, backup.number());
+                open(Agent.of(volume), "restore", restore, then);
+            });
+        });
     }
 
-    private AgentVolumes agent(VolumeLocation volume) {
-        return catalog.agent(volume.agentId().value(), volume.hostname());
+    private void copy(Item source, Session writing, Runnable then) {
+        read(source, false, reading -> copy(source.row().id(), reading, writing, then));
     }
 
-    private void copy(VolumeCatalog.Row source, AgentVolumes.Session writing) {
-        copying.copy(source.id(), read(source, false), writing);
+    /** Tries each folder, and tells whether all are gone. The others stay as orphans. */
+    private void delete(List<VolumeLocation> volumes, boolean allSoFar, Consumer<Boolean> then) {
+        if (volumes.isEmpty()) {
+            then.accept(allSoFar);
+            return;
+        }
+        List<VolumeLocation> rest = volumes.subList(1, volumes.size());
+        ask(
+                change(Agent.of(volumes.get(0)), "delete", volumes.get(0).persistenceId()),
+                deleted -> delete(rest, allSoFar, then),
+                reason -> delete(rest, false, then));
     }
 
-    /** Returns false if the folder may stay, as an orphan. */
-    private boolean delete(VolumeLocation volume) {
-        return agent(volume)
-                .call(
-                        "delete",
-                        new VolumeCalls.Delete(found.framework(), volume.persistenceId()),
-                        VolumeCalls.Delete.class)
-                .handle((done, failure) -> failure == null)
-                .join();
+    private Effect.Change change(Agent agent, String verb, String id) {
+        return new Effect.Change(agent, verb, new VolumeCalls.Delete(found.framework(), id));
     }
 }

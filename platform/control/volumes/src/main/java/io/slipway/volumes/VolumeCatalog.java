@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,12 +34,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the scheduler's volumes with the folders on the agents. Thread-safe. */
+/**
+ * Compares the scheduler's volumes with the folders on the agents. Thread-safe.
+ *
+ * @param executor for the work that is too long for an event loop
+ */
 record VolumeCatalog(
         Scheduler scheduler,
         Master master,
         Function<String, CompletionStage<Optional<HttpHandler>>> agents,
-        VolumeBackups backups) {
+        VolumeBackups backups,
+        Executor executor) {
     private static final String NO_FOLDER = "its node has no folder for it";
     private static final long WAIT_SECONDS = 15;
 
@@ -145,12 +151,13 @@ record VolumeCatalog(
                                         .filter(one -> on.test(one.id().value())),
                                 before,
                                 path,
-                                measure)))
+                                measure), executor))
                 // Read again: a volume is on record before it has a folder, so a new one is never taken for an orphan.
                 .thenCompose(answers -> scheduler
                         .volumes(VolumeOperations::inventory)
                         .thenApplyAsync(
-                                inventory -> compare(inventory, answers, wanted).only(row -> on.test(row.agentId()))));
+                                inventory -> compare(inventory, answers, wanted).only(row -> on.test(row.agentId())),
+                                executor));
     }
 
     private CompletableFuture<List<Answer>> ask(

@@ -6,6 +6,7 @@ import io.slipway.master.Master;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.placement.Node;
 import io.slipway.resources.Attributes;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.volumes.backups.VolumeBackups;
@@ -29,7 +30,7 @@ public record VolumeRecovery(
         VolumeBackups backups) {
     /** Puts them on record, and returns sentences for the operator. */
     public CompletableFuture<List<String>> run() {
-        return new VolumeCatalog(scheduler, master, agents, backups)
+        return new VolumeCatalog(scheduler, master, agents, backups, Blocking.THREADS)
                 .find(PathId.ROOT, false, any -> true)
                 .thenCompose(found -> {
                     Set<String> absent = found.items().stream()

@@ -24,7 +24,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.operations.VolumeOperations;
@@ -38,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -144,6 +144,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     /**
      * @param agents finds the API of an agent by its id
      * @param consent asks an app that blocks a restore whether it makes an exception
+     * @param executor runs the steps of transfers, and the consent, which may block
      */
     public VolumesApi(
             ComponentContext context,
@@ -151,10 +152,11 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             Master master,
             Function<String, CompletionStage<Optional<HttpHandler>>> agents,
             VolumeBackups backups,
-            Predicate<PathId> consent) {
+            Predicate<PathId> consent,
+            Executor executor) {
         this.consent = consent;
         this.context = context;
-        this.catalog = new VolumeCatalog(scheduler, master, agents, backups);
+        this.catalog = new VolumeCatalog(scheduler, master, agents, backups, executor);
         backups.workWith(new CatalogNodes(catalog));
         context.metrics().declare(METERS);
     }
@@ -290,10 +292,11 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         return request.attached(ChangeReview.class).orElse(ChangeReview.NONE);
     }
 
-    private Runnable work(HttpRequest request, Transfer transfer, VolumeCatalog.Found found) {
+    private TransferCore work(HttpRequest request, Transfer transfer, VolumeCatalog.Found found) {
         Transfer.Order order = transfer.order();
+        String unique = context.ids().hex(4);
         if (!order.kind().equals("create")) {
-            return new TransferRun(catalog, found, transfer, context, reviewOf(request), consent)::run;
+            return new TransferRun(order, found, reviewOf(request), context.clock().now(), unique);
         }
         if (!groupOf(order.volume()).equals(transfer.app())) {
             throw ApiError.badRequest(order.volume() + " is not in the group " + transfer.app());
@@ -302,7 +305,12 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             reviewOf(request).checkEnding(Set.of(PathId.ROOT));
         }
         reviewOf(request).checkNewVolume(transfer.app());
-        return new Creation(catalog, found.framework(), transfer, context)::run;
+        return new Creation(
+                order,
+                transfer.app(),
+                found.framework(),
+                catalog.scheduler().snapshot().volumes(),
+                unique);
     }
 
     private CompletionStage<HttpResponse> start(HttpRequest request, String id) {
@@ -352,7 +360,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     }
 
     /** A repeated request gets the transfer of the first. */
-    private synchronized Transfer begin(String id, Transfer transfer, Supplier<Runnable> work) {
+    private synchronized Transfer begin(String id, Transfer transfer, Supplier<TransferCore> work) {
         String key = transfer.app() + " " + id;
         Transfer first = transfers.get(key);
         if (first != null) {
@@ -362,12 +370,12 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         if (running().size() >= RUNNING_MAX) {
             throw new ApiError(429, RUNNING_MAX + " volumes are being copied already; try again later");
         }
-        Runnable run = work.get();
+        TransferCore core = work.get();
         if (transfers.size() >= REMEMBERED_MAX) {
             transfers.values().stream().filter(Transfer::hasEnded).findFirst().ifPresent(transfers.values()::remove);
         }
         transfers.put(key, transfer);
-        Daemons.start("volume-transfer", run);
+        new TransferShell(core, transfer, catalog, context, consent).start();
         return transfer;
     }
 

@@ -83,6 +83,7 @@ import io.slipway.routing.TrafficApi;
 import io.slipway.routing.TrafficReporter;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
@@ -530,7 +531,8 @@ public final class Components {
                 shared.master(),
                 context.agents()::find,
                 shared.volumeBackups(),
-                Services.restoreConsent(shared.scheduler().view()));
+                Services.restoreConsent(shared.scheduler().view()),
+                Blocking.THREADS);
         return Started.serving(api).withClose(api::close);
     }
 

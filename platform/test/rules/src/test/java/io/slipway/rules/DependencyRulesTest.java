@@ -158,6 +158,10 @@ class DependencyRulesTest {
             "io.slipway.access.permissions..",
             "io.slipway.installer.inventory..");
 
+    /** Pure classes in other packages. */
+    private static final String PURE_CLASSES =
+            "io\\.slipway\\.volumes\\.(TransferCore|TransferRun|Creation|Effect)(\\$.*)?";
+
     /** Classes in a pure package through which threads of several components meet. */
     private static final String SHARED =
             "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)|io\\.slipway\\.marathonapi\\.JobRunner|io\\.slipway\\.placement\\.VolumeGuests"
@@ -275,28 +279,27 @@ class DependencyRulesTest {
 
     @Test
     void purePackagesTouchNeitherSocketsNorFilesNorThreadsNorClocks() {
-        for (String pure : PURE) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(pure)
-                    .and()
-                    .haveNameNotMatching(SHARED)
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "java.net.http..",
-                            "java.nio.channels..",
-                            "java.nio.file..",
-                            "java.util.concurrent..",
-                            "org.slf4j..",
-                            "io.slipway.runtime.[config|events|health|id|lifecycle|loop|metrics|time]..",
-                            "io.slipway.replication..")
-                    .orShould()
-                    .dependOnClassesThat()
-                    .haveFullyQualifiedName("java.lang.Thread")
-                    .allowEmptyShould(true)
-                    .check(classes);
-        }
+        noClasses()
+                .that()
+                .resideInAnyPackage(PURE.toArray(String[]::new))
+                .and()
+                .haveNameNotMatching(SHARED)
+                .or()
+                .haveNameMatching(PURE_CLASSES)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "java.net.http..",
+                        "java.nio.channels..",
+                        "java.nio.file..",
+                        "java.util.concurrent..",
+                        "org.slf4j..",
+                        "io.slipway.runtime.[config|events|health|id|lifecycle|loop|metrics|time]..",
+                        "io.slipway.replication..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("java.lang.Thread")
+                .check(classes);
     }
 
     @Test
