@@ -147,6 +147,10 @@ public final class Network {
             }
         }
 
+        boolean isPartitioned() {
+            return partitioned;
+        }
+
         /** The client's process crashed. */
         public void crashed() {
             own.forEach(link -> link.connection.clientCrashed());

@@ -59,6 +59,7 @@ public final class SimulatedAgent {
     private EventLoop.@Nullable Timer watchdog;
     private boolean registered;
     private long generation;
+    private int starts;
     private Duration backoff = MIN_BACKOFF;
     private Duration spread = Duration.ZERO;
     private boolean rebooted;
@@ -138,6 +139,7 @@ public final class SimulatedAgent {
     public void start() {
         if (loop == null) {
             loop = time.newLoop("agent " + info.hostname());
+            starts++;
             contact.disconnected();
             backoff = MIN_BACKOFF;
             for (SimulatedTask task : tasks.values()) {
@@ -177,6 +179,11 @@ public final class SimulatedAgent {
         crash();
         info = new AgentInfo(info.id(), hostname, info.port(), info.resources(), info.attributes(), info.version());
         start();
+    }
+
+    /** How often its process has started. */
+    int starts() {
+        return starts;
     }
 
     /** The volumes whose data it was told to delete. */

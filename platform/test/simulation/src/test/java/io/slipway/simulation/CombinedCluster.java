@@ -55,7 +55,13 @@ final class CombinedCluster {
     private final Map<MasterNode, Parts> parts = new HashMap<>();
 
     /** The components of a master's present process. */
-    record Parts(MasterNode node, Scheduler scheduler, HttpHandler marathon, Jobs jobs, ServiceProxy door) {}
+    record Parts(
+            MasterNode node,
+            ComponentContext context,
+            Scheduler scheduler,
+            HttpHandler marathon,
+            Jobs jobs,
+            ServiceProxy door) {}
 
     /** A process on a machine. */
     record Running(SimulatedAgent agent, SimulatedTask task) {
@@ -114,6 +120,7 @@ final class CombinedCluster {
         scheduler.shareVolumesWith(jobs.volumes());
         return new Parts(
                 node,
+                context,
                 scheduler,
                 marathon,
                 jobs,

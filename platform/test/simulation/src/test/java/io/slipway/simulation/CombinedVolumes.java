@@ -2,18 +2,16 @@ package io.slipway.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.http.HttpRequest;
+import io.slipway.jobs.http.JobsApi;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskInfo;
-import io.slipway.placement.Node;
-import io.slipway.scheduler.inplace.VolumeHolds;
+import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,32 +21,23 @@ import java.util.function.IntConsumer;
 
 /**
  * An app, a pod and a job share a volume, and a store has one for itself. People rename, move and wipe them, and remove
- * their nodes. The disks are a model: a folder has the number of the last write. Each task must find the last write of
- * its volume, unless a command has named that volume.
+ * their nodes. The rules of {@link SimulatedDisks} hold for each volume, unless a command has named it.
  */
 final class CombinedVolumes {
     private static final int LIMIT_SECONDS = 600;
-    private static final int STOP_SECONDS = 60;
 
     private final CombinedCluster cluster;
     private final World world;
     private final Faults dice;
     private final IntConsumer pass;
+    private final SimulatedDisks disks;
+    private final TransferClient transfers;
 
-    /** By agent and id. */
-    private final Map<String, Integer> folders = new HashMap<>();
-
-    /** By the path at which tasks mount the volume, which stays the same through renames and moves. */
-    private final Map<String, Integer> lastWrites = new HashMap<>();
-
-    private final Map<String, String> pathsOfIds = new HashMap<>();
-    private final Set<String> wiped = new HashSet<>();
     private final Set<String> done = new TreeSet<>();
     private String files = "files";
     private int store;
     private int data;
     private int serial;
-    private boolean copiesEarly;
 
     /** @param pass lets seconds pass under the other rules */
     CombinedVolumes(CombinedCluster cluster, IntConsumer pass) {
@@ -56,11 +45,12 @@ final class CombinedVolumes {
         this.world = cluster.world;
         this.dice = world.faults();
         this.pass = pass;
+        this.disks = new SimulatedDisks(world);
+        this.transfers = new TransferClient(cluster, disks, this::disturb);
     }
 
-    /** An injected bug: a move copies before the users have stopped. */
-    void copyEarly() {
-        copiesEarly = true;
+    SimulatedDisks disks() {
+        return disks;
     }
 
     /** The kinds of steps that have taken effect. */
@@ -168,7 +158,7 @@ final class CombinedVolumes {
 
     private void replaceStore(boolean wipe) {
         if (wipe) {
-            wiped.add("data" + data++);
+            disks.wiped.add("data" + data++);
         }
         send("DELETE", "/v2/apps/shop/store-" + store++ + "?force=true&wipe=" + wipe, "");
         deployStore();
@@ -187,48 +177,14 @@ final class CombinedVolumes {
         done.add("rename a volume");
     }
 
-    /** The steps of the leader's transfer, which also restores a lost volume. Returns whether it is known to be done. */
+    /** Restores a lost volume from a backup that has its last write. Returns whether it is known to be done. */
     boolean move(VolumeLocation volume) {
-        cluster.note(volume.title() + " is copied from " + volume.agentId());
-        String unique = "%08x".formatted(++serial);
-        List<VolumeLocation> all = volume.lost()
-                ? List.of(volume)
-                : decide(one -> one.together(volume)).orElse(List.of(volume));
-        Optional<List<VolumeLocation>> copies = cluster.ask(
-                        leader -> leader.node().master().fleet())
-                .flatMap(fleet -> decide(one -> one.relocate(
-                        all,
-                        fleet,
-                        fleet.agents().stream()
-                                .filter(agent -> !agent.id().equals(volume.agentId()))
-                                .map(Node::of)
-                                .toList(),
-                        unique)));
-        VolumeHolds.Hold hold = copies.flatMap(any -> decide(one -> one.holdFor(all, "it is moved")))
-                .orElse(null);
-        if (hold == null) {
-            return false;
-        }
-        Map<String, Integer> early = Map.copyOf(folders);
-        pass.accept(1);
-        boolean moved = stop(hold);
+        String kind = volume.lost() ? "restore" : "move";
+        boolean moved = disks.expected(volume.persistenceId())
+                .filter(data -> transfers.run(kind, volume, data.archive()).isDone())
+                .isPresent();
         if (moved) {
-            for (int i = 0; i < all.size(); i++) {
-                folders.put(
-                        place(copies.get().get(i)), (copiesEarly ? early : folders).getOrDefault(place(all.get(i)), 0));
-                pathsOfIds.put(
-                        copies.get().get(i).persistenceId(),
-                        pathsOfIds.get(all.get(i).persistenceId()));
-            }
-            disturb();
-            moved = decide(one -> one.exchange(hold, copies.get())).isPresent();
-        }
-        world.masters().nodes().stream()
-                .filter(MasterNode::isUp)
-                .forEach(node -> cluster.parts(node).scheduler().release(hold));
-        if (moved) {
-            all.forEach(old -> folders.remove(place(old)));
-            done.add(volume.lost() ? "restore" : "move");
+            done.add(kind);
         }
         await(
                 "a leader that knows the outcome",
@@ -236,26 +192,23 @@ final class CombinedVolumes {
         return moved;
     }
 
-    private boolean stop(VolumeHolds.Hold hold) {
-        Optional<Boolean> stopped = decide(all -> all.stop(hold)).map(any -> false);
-        for (int second = 0; second < STOP_SECONDS && stopped.equals(Optional.of(false)); second++) {
-            pass.accept(1);
-            stopped = decide(all -> all.isStopped(hold));
+    /** While a transfer runs, a job is due, or the leader fails. */
+    private void disturb() {
+        if (dice.chance(0.1)) {
+            cluster.leader().map(CombinedCluster.Parts::node).ifPresent(leader -> {
+                var unused = world.time().after(dice.between(0, 1_000), leader::crash);
+                leader.startAfter(Duration.ofSeconds(4));
+            });
+        } else if (dice.chance(0.2)) {
+            var unused = world.time().after(dice.between(0, 1_000), this::startJob);
         }
-        return stopped.orElse(false);
+        pass.accept(1);
     }
 
-    /** While the data is copied, a job is due, or the leader fails. */
-    private void disturb() {
-        if (!copiesEarly && dice.chance(0.2)) {
-            cluster.leader().map(CombinedCluster.Parts::node).ifPresent(leader -> {
-                leader.crash();
-                leader.startAfter(Duration.ofSeconds(3));
-            });
-        } else {
-            send("POST", "/v1/jobs/shop.sweep/runs", "{}");
-        }
-        pass.accept(dice.below(8));
+    private void startJob() {
+        cluster.leader().ifPresent(leader -> {
+            var unused = new JobsApi(leader.jobs(), new Metrics(), "", "").handle(HttpRequest.json("POST", "/v1/jobs/shop.sweep/runs", "{}"));
+        });
     }
 
     /** Not a node of the database, which has other rules. The machine joins again as a new agent. */
@@ -294,15 +247,11 @@ final class CombinedVolumes {
 
     private void giveUp(VolumeLocation lost) {
         cluster.note(lost.title() + " is given up");
-        lastWrites.remove(pathsOfIds.get(lost.persistenceId()));
+        disks.giveUp(lost.persistenceId());
         await(
                 "it is given up",
                 () -> decide(all -> all.remove(lost)).isPresent() || !volumes().contains(lost));
         done.add("give up");
-    }
-
-    private static String place(VolumeLocation volume) {
-        return volume.agentId() + " " + volume.persistenceId();
     }
 
     private void launching(SimulatedAgent agent, TaskInfo task) {
@@ -314,32 +263,17 @@ final class CombinedVolumes {
                                 .map(CombinedCluster.Running::id))
                         .as("the writers of %s", volume.name())
                         .isSubsetOf(task.taskId().value()));
-        write(agent, task);
-    }
-
-    private void write(SimulatedAgent agent, TaskInfo task) {
-        for (ContainerInfo.Mount mount : task.namedVolumes().isEmpty()
-                ? List.<ContainerInfo.Mount>of()
-                : task.container().mounts()) {
-            String id = ((ContainerInfo.Source.Named) mount.source()).id();
-            pathsOfIds.put(id, mount.containerPath());
-            if (!wiped.contains(mount.containerPath())) {
-                assertThat(folders.getOrDefault(agent.id() + " " + id, 0))
-                        .as("the last write that %s finds in %s", task.taskId(), id)
-                        .isEqualTo(lastWrites.getOrDefault(mount.containerPath(), 0));
-                folders.put(agent.id() + " " + id, lastWrites.merge(mount.containerPath(), 1, Integer::sum));
-            }
-        }
+        disks.write(agent, task);
     }
 
     /** To be called once a second. */
     void check() {
         cluster.processes()
-                .forEach(process -> write(process.agent(), process.task().info()));
+                .forEach(process -> disks.write(process.agent(), process.task().info()));
         world.agents()
                 .forEach(agent -> assertThat(agent.destroyedVolumes())
                         .as("destroyed volumes that no command has named")
-                        .allMatch(id -> wiped.contains(id.split("#", 3)[1])));
+                        .allMatch(id -> disks.wiped.contains(id.split("#", 3)[1])));
     }
 
     private void await(String what, BooleanSupplier condition) {

@@ -45,8 +45,8 @@ class CombinedVolumesTest {
     @Test
     void aMoveThatDropsWritesIsDetected() {
         CombinedRun run = new CombinedRun(1, List.of(CombinedRun.Feature.VOLUMES));
-        run.volumes().copyEarly();
-        assertThatThrownBy(run::run).hasMessageContaining("the last write that");
+        run.volumes().disks().bug = SimulatedDisks.Bug.READS_STALE_DATA;
+        assertThatThrownBy(run::run).hasMessageFindingMatch("the last write that|the only complete copy");
     }
 
     /** The scheduler gives up instances on an unreachable node, although their tasks go on writing. */
@@ -64,9 +64,11 @@ class CombinedVolumesTest {
         agent.connections().partition(true);
         cluster.world.pass(Duration.ofMinutes(3));
         assertThat(volumes.move(files)).isFalse();
+        assertThat(cluster.ask(leader -> leader.scheduler().volumes(all -> all.stop(all.holdFor(files, "it is moved"))))).isEmpty();
 
         agent.connections().partition(false);
         cluster.world.pass(Duration.ofMinutes(3));
-        assertThat(volumes.move(files)).isTrue();
+        assertThat(new TransferClient(cluster, volumes.disks(), () -> cluster.world.pass(Duration.ofSeconds(1))).run("move", files, "").state())
+                .isEqualTo("done");
     }
 }
