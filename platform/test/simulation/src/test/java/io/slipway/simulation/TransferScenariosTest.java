@@ -9,12 +9,14 @@ import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.simulation.SimulatedDisks.Bug;
 import io.slipway.simulation.SimulatedDisks.Data;
 import io.slipway.simulation.TransferClient.Outcome;
+import io.slipway.testing.RandomSeeds;
 import io.slipway.testing.SlowTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,8 +41,12 @@ class TransferScenariosTest {
         LEADER_DEAF
     }
 
+    static LongStream seeds() {
+        return RandomSeeds.of(RandomSeeds.fixed(1, 1, 8), RandomSeeds.isLong() ? 2 : 0);
+    }
+
     @ParameterizedTest
-    @MethodSource("io.slipway.simulation.Seeds#few")
+    @MethodSource("seeds")
     @SlowTest
     void noFaultLosesDataOrLeavesATransferRunning(long seed) {
         Scenario scenario = new Scenario(seed);
@@ -52,7 +58,8 @@ class TransferScenariosTest {
                 }
             }
         }
-        assertThat(scenario.seen).contains("move done", "move unchanged", "move unknown", "restore done", "restore unchanged", "restore uncertain", "backup done", "backup unchanged");
+        assertThat(scenario.seen).contains("move done", "move unchanged", "move uncertain", "move unknown",
+                "restore done", "restore unchanged", "restore uncertain", "backup done", "backup unchanged");
     }
 
     @Test
