@@ -71,7 +71,7 @@ class InstallSiteTest {
                     desk.resolve(volume + ".tgz"),
                     Base64.getMimeDecoder()
                             .decode(onLaptop(
-                                    "slipway volume backup /site/%s %1$s.tgz >&2; base64 %1$s.tgz".formatted(volume))));
+                                    "slipway volume export /site/%s %1$s.tgz >&2; base64 %1$s.tgz".formatted(volume))));
         }
         onLaptop("systemctl stop up docker");
 
@@ -99,7 +99,7 @@ class InstallSiteTest {
         Workstation colleague = new Workstation(site.folder("colleague"), UserDoor.logIn(installer, fresh.get(0)));
         colleague.run("slipway cluster add test $SLIPWAY_URL --ca " + installer.state("ca/ca.pem"));
         assertThat(colleague.run("slipway volume list")).contains("/site/data was lost", "/site/uploads was lost");
-        colleague.run("slipway volume recover --lost --yes");
+        colleague.run("slipway backup volume restore --lost --yes");
 
         upload("d-restored", script -> colleague.run(EXEC + script));
     }

@@ -186,9 +186,9 @@ class DataCommandsSystemTest extends TlsCluster {
         assertThat(run(developer, 0, "volume list /shop/db"))
                 .contains("in-use", "20 MiB")
                 .containsPattern("(4\\.\\d+|5) MiB");
-        assertThat(run(developer, 2, "volume backup /shop/db ^/db.tgz")).contains("stops the instance");
-        run(developer, 0, "volume backup /shop/db ^/db.tgz --yes");
-        assertThat(run(developer, 2, "volume backup /shop/db ^/db.tgz --live")).contains("--force");
+        assertThat(run(developer, 2, "volume export /shop/db ^/db.tgz")).contains("stops the instance");
+        run(developer, 0, "volume export /shop/db ^/db.tgz --yes");
+        assertThat(run(developer, 2, "volume export /shop/db ^/db.tgz --live")).contains("--force");
         String task = used("/shop/db").task();
         assertThat(task).isNotEqualTo(db.task());
         in(db, "echo later >rows");
@@ -199,14 +199,14 @@ class DataCommandsSystemTest extends TlsCluster {
         archive[archive.length / 2] ^= 1;
         Files.write(folder.resolve("flipped"), archive);
         for (String bad : List.of("cut", "noise", "flipped")) {
-            assertThat(run(developer, 1, "volume restore /shop/db --yes ^/" + bad))
+            assertThat(run(developer, 1, "volume import /shop/db --yes ^/" + bad))
                     .contains("is unchanged");
         }
         assertThat(used("/shop/db").task()).isEqualTo(task);
         assertThat(in(db, "cat rows")).isEqualTo("later");
 
         String kept =
-                run(developer, 0, "volume restore /shop/db ^/db.tgz --yes").split("'")[1];
+                run(developer, 0, "volume import /shop/db ^/db.tgz --yes").split("'")[1];
         assertThat(in(used("/shop/db"), "cksum rows")).isEqualTo(sum);
         assertThat(run(developer, 1, "volume move /shop/db --yes --to " + db.agentId()))
                 .contains("already");
@@ -217,7 +217,7 @@ class DataCommandsSystemTest extends TlsCluster {
         assertThat(Path.of(db.folder())).doesNotExist();
         eventually("the end of the old claim", () -> !agents().toString().contains(db.id()));
 
-        run(developer, 0, "volume restore /shop/db --yes --from " + kept);
+        run(developer, 0, "volume import /shop/db --yes --from " + kept);
         assertThat(in(used("/shop/db"), "cat rows")).isEqualTo("later");
         run(developer, 0, "volume remove --yes " + kept);
         assertThatThrownBy(() -> new SlipwayClient(door(developer)).volumes().remove(moved))
@@ -265,7 +265,7 @@ class DataCommandsSystemTest extends TlsCluster {
                         .volumes()
                         .backup(new Volumes.Volume(own.json().with("app", "/bank")), true))
                 .hasMessageContaining("has no volume");
-        run(developer, 0, "volume backup /shop/own ^/own.tgz --live");
+        run(developer, 0, "volume export /shop/own ^/own.tgz --live");
         assertThat(used("/shop/own").task()).isEqualTo(own.task());
     }
 
@@ -337,12 +337,12 @@ class DataCommandsSystemTest extends TlsCluster {
     void aReplicaIsNotRestoredUnderAClientThatTheUserCanStop() throws IOException {
         Volumes.Volume replica = addApp("/shop/replicas");
         in(replica, "echo saved >file");
-        run(developer, 0, "volume backup /shop/replicas ^/replica.tar.gz --live");
+        run(developer, 0, "volume export /shop/replicas ^/replica.tar.gz --live");
         Files.writeString(folder.resolve("client.json"), CLIENT.formatted("shop"));
         Files.writeString(folder.resolve("foreign.json"), CLIENT.formatted("bank"));
         run(developer, 0, "app add ^/client.json --wait");
         run(stranger, 0, "app add ^/foreign.json --wait");
-        String restore = "volume restore /shop/replicas --instance 0 ^/replica.tar.gz --yes";
+        String restore = "volume import /shop/replicas --instance 0 ^/replica.tar.gz --yes";
         run(developer, 0, restore); // it has no other replica yet
 
         run(developer, 0, "app scale /shop/replicas 2 --wait");

@@ -110,7 +110,7 @@ final class RemoveNodeCommand extends HostsCommand {
             if (!losses.isEmpty() && !deleteVolumes) {
                 terminal()
                         .note("The users of lost volumes wait for 'slipway backup"
-                                + " restore --lost', or 'slipway volume remove'.");
+                                + " volume restore --lost', or 'slipway volume remove'.");
             }
         }
     }

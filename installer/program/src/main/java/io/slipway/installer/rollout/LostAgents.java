@@ -130,7 +130,8 @@ public final class LostAgents {
             return lost == 0
                     ? Optional.empty()
                     : Optional.of("The cluster has lost " + Format.count(lost, "volume")
-                            + ", and instances wait for their data. Log in, then run: slipway volume recover --lost");
+                            + ", and instances wait for their data. Log in, then run:"
+                            + " slipway backup volume restore --lost");
         } catch (HostException | ClientException | CredentialsException | RolloutException e) {
             return Optional.of(
                     "The volumes could not be listed (" + e.getMessage() + "); check 'slipway volume list'.");

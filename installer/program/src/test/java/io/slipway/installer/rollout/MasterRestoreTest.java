@@ -167,7 +167,7 @@ class MasterRestoreTest {
         master.volumes = "{\"state\":\"lost\"},{\"state\":\"in-use\"}";
         assertThat(LostAgents.adviceOnVolumes(setting(ONE)).orElseThrow())
                 .contains("1 volume,")
-                .endsWith("slipway volume recover --lost");
+                .endsWith("slipway backup volume restore --lost");
     }
 
     @Test

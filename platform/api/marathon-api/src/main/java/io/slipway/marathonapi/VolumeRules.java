@@ -183,7 +183,7 @@ final class VolumeRules {
                         "Services with persistent volumes configured may not change their volumes so"
                                 + " that data stays behind."
                                 + " To move it to another path, give it a name with 'slipway volume"
-                                + " rename', and mount that."
+                                + " name', and mount that."
                                 + " To go on without it, remove the service without --wipe, and create"
                                 + " it again: its data is kept."));
     }

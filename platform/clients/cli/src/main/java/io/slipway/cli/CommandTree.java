@@ -76,6 +76,7 @@ public final class CommandTree {
     private static final String COMPLETION = "completion";
 
     private static final String APP = "app";
+    private static final String VOLUME = "volume";
 
     private CommandTree() {}
 
@@ -120,7 +121,7 @@ public final class CommandTree {
         nouns.put("deployment", DeploymentCommand.class);
         nouns.put("release", ReleaseCommand.class);
         nouns.put("job", JobCommand.class);
-        nouns.put("volume", VolumeCommand.class);
+        nouns.put(VOLUME, VolumeCommand.class);
         nouns.put("port-forward", PortForward.class);
         nouns.put("package", PackageCommand.class);
         nouns.put("service", ServiceCommand.class);
@@ -160,7 +161,7 @@ public final class CommandTree {
         } else if (args.length > 0 && ALIASES.containsKey(args[0])) {
             all.remove(0);
             all.addAll(0, ALIASES.get(args[0]));
-        } else if (restoresBackup(all)) {
+        } else if (continuesBackup(all, "restore")) {
             all.remove(0);
         } else if (listsServices(all)) {
             all.subList(0, 2).clear();
@@ -169,10 +170,13 @@ public final class CommandTree {
         return all.toArray(String[]::new);
     }
 
-    /** {@code backup restore FILE} means {@code restore FILE}. Without a file, "restore" is the file to write. */
-    private static boolean restoresBackup(List<String> words) {
+    /**
+     * {@code backup restore FILE} means {@code restore FILE}, and {@code backup volume} has verbs. Without a further
+     * word, "restore" or "volume" is the file to write.
+     */
+    private static boolean continuesBackup(List<String> words, String word) {
         return words.size() > 2
-                && words.subList(0, 2).equals(List.of("backup", "restore"))
+                && words.subList(0, 2).equals(List.of("backup", word))
                 && (!words.get(2).startsWith("-") || words.get(2).equals("--help"));
     }
 
@@ -198,6 +202,9 @@ public final class CommandTree {
             if (noun.equals(COMPLETION) || !line.getSubcommands().containsKey(noun)) {
                 line = commandLine(context, more.get());
             }
+        }
+        if (noun.equals("backup") && List.of(args).contains(VOLUME) && !continuesBackup(List.of(args), VOLUME)) {
+            line.getSubcommands().get(noun).getCommandSpec().removeSubcommand(VOLUME);
         }
         return line.execute(literal(args));
     }
@@ -229,6 +236,9 @@ public final class CommandTree {
         nouns.forEach((name, type) -> line.addSubcommand(name, new CommandLine(type, factory)));
         line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
         WorkloadVerbs.addTo(line, factory);
+        if (nouns.containsKey(VOLUME)) {
+            VolumeCommand.addFormerVerbs(line.getSubcommands().get(VOLUME), factory);
+        }
         line.getSubcommands().values().forEach(Verbs::complete);
         Headings.addTo(line);
         CommandLines.configure(

@@ -2,6 +2,7 @@ package io.slipway.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.AutoComplete;
@@ -70,7 +71,8 @@ final class CompletionCommand implements Runnable {
                     .append("__fish_seen_subcommand_from ")
                     .append(word);
         }
-        Map<String, CommandLine> next = command.getSubcommands();
+        Map<String, CommandLine> next = new LinkedHashMap<>(command.getSubcommands());
+        next.values().removeIf(child -> child.getCommandSpec().usageMessage().hidden());
         if (!path.isEmpty() && !next.isEmpty()) {
             condition.append("; and not __fish_seen_subcommand_from ").append(String.join(" ", next.keySet()));
         }

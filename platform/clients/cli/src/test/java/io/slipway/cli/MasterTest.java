@@ -172,4 +172,31 @@ class MasterTest {
                 .contains("not encrypted")
                 .doesNotContain("Did you mean");
     }
+
+    @Test
+    void volumeWithoutAVerbIsStillTheFileOfABackup() {
+        door.on("GET /system/v1/backup", http -> HttpResponse.message(409, "asked for the state"));
+
+        assertThat(CommandRun.of(door, "backup", "volume").err()).contains("asked for the state");
+        assertThat(CommandRun.of(door, "backup", "volume", "--force").err()).contains("asked for the state");
+        assertThat(CommandRun.of(door, "backup", "--force", "volume").err()).contains("asked for the state");
+        assertThat(CommandRun.of(door, "backup", "--json", "volume", "status").exitCode()).isEqualTo(2);
+        assertThat(CommandRun.of(door, "backup", "volume", "--help").out()).contains("\n  restore ");
+        assertThat(CommandRun.of(door, "backup", "--help").out()).contains("\n  volume ");
+    }
+
+    @Test
+    void completionOffersOnlyThePresentVerbsOfVolumes() {
+        String bash = CommandRun.of(door, "completion", "bash").out();
+        String fish = CommandRun.of(door, "completion", "fish").out();
+        String below = "-n '__fish_seen_subcommand_from volume; and not [^']*' -a ";
+
+        assertThat(bash).contains("_picocli_slipway_volume_export()", "_picocli_slipway_backup_volume_restore()");
+        assertThat(fish).containsPattern(below + "export ");
+        assertThat(bash).containsPattern("commands=\"[^\"]*\\bmove\\b").doesNotContainPattern("commands=\"[^\"]*\\bsnapshots\\b");
+        for (String former : "backup restore rename backups snapshots recover password".split(" ", -1)) {
+            assertThat(bash).doesNotContain("_picocli_slipway_volume_" + former + "(");
+            assertThat(fish).doesNotContainPattern(below + former + " ");
+        }
+    }
 }

@@ -17,7 +17,7 @@ final class LostVolumes {
     static final String ONE = "volume-lost";
     static final String SEVERAL = "volumes-lost";
 
-    private static final String RECOVER = "slipway volume recover --lost";
+    private static final String RECOVER = "slipway backup volume restore --lost";
 
     private LostVolumes() {}
 

@@ -66,7 +66,7 @@ class LostVolumesTest {
 
         assertThat(roots(list)).map(Problem::id).containsExactly("volumes-lost:volumes", "app-failing:/shop/unrelated");
         Problem cause = roots(list).get(0);
-        assertThat(cause.next()).isEqualTo("slipway volume recover --lost");
+        assertThat(cause.next()).isEqualTo("slipway backup volume restore --lost");
         assertThat(cause.path()).as("so each team gets its own problems").isEmpty();
         assertThat(cause.cause()).startsWith("3 volumes").doesNotContain("volume remove", "/shop");
         assertThat(list.causesOf(down("/shop/web")).get(0).id()).isEqualTo("volume-lost:/shop/uploads");
@@ -79,10 +79,10 @@ class LostVolumesTest {
                 .singleElement()
                 .satisfies(one -> {
                     assertThat(one.id()).isEqualTo("volume-lost:/shop/db:data:0");
-                    assertThat(one.next()).isEqualTo("slipway volume recover --lost /shop/db");
+                    assertThat(one.next()).isEqualTo("slipway backup volume restore --lost /shop/db");
                     assertThat(one.cause())
                             .startsWith("volume data of /shop/db (instance 0) was lost")
-                            .containsSubsequence("recover --lost", "volume remove /shop/db --instance 0 --path 'data'");
+                            .containsSubsequence("backup volume restore --lost", "volume remove /shop/db --instance 0 --path 'data'");
                 });
         assertThat(roots(listed(List.of(DB), true))).map(Problem::kind).containsExactly("volumes-lost");
         assertThat(listed(List.of(), true).problems()).isEmpty();

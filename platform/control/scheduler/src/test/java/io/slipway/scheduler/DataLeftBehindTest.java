@@ -45,7 +45,7 @@ class DataLeftBehindTest {
         String renamed = definition(kind, volume, "orders");
         String[] words = {
             "/shop/orders would start with an empty volume",
-            "slipway volume rename /shop/db ",
+            "slipway volume name /shop/db ",
             kind + " remove /shop/db"
         };
 
@@ -61,8 +61,8 @@ class DataLeftBehindTest {
         assertThatThrownBy(
                         () -> releases.start("", definition(kind, volume, "db").replace("/shop/", "/shop/new/")))
                 .hasMessageContainingAll(
-                        "slipway volume backup /shop/db data.tar.gz", "slipway volume create /shop/new/db")
-                .hasMessageNotContaining("volume rename");
+                        "slipway volume export /shop/db data.tar.gz", "slipway volume create /shop/new/db")
+                .hasMessageNotContaining("volume name");
         assertThat(releases.dryRun(renamed.replace("/shop/", "/lab/")).warnings())
                 .as("another team")
                 .isEmpty();

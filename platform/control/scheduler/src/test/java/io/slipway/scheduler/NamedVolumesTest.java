@@ -152,7 +152,7 @@ class NamedVolumesTest {
         deploy("db", 1, OWN);
         String volume = volumes().get(0).persistenceId();
         assertThatThrownBy(() -> deploy("db", 1, named("data", false)))
-                .hasMessageContainingAll("would have an empty volume", "slipway volume rename");
+                .hasMessageContainingAll("would have an empty volume", "slipway volume name");
 
         decide(all -> all.naming().rename(volume, "/shop/data"));
         deploy("db", 1, named("data", false));

@@ -392,7 +392,7 @@ final class TransferRun extends TransferCore {
             throw new ApiError(
                     409,
                     item.row().id() + " belongs to no instance; to use its data, name it"
-                            + " after 'slipway volume restore VOLUME --from'");
+                            + " after 'slipway volume import VOLUME --from'");
         }
         return known.location();
     }

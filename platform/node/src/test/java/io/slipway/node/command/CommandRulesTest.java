@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Walks all commands: they follow the same rules, and have all that a release has had. */
@@ -63,6 +66,36 @@ class CommandRulesTest {
                             .filter(word -> word.startsWith("-"))
                             .toList());
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "backup, volume export, /db db.tgz --live --force --yes",
+        "restore, volume import, /db --from orphan --instance 1",
+        "rename, volume name, /db data --path data",
+        "backups, backup volume status, /shop --json",
+        "snapshots, backup volume list, /db --instance 1",
+        "recover, backup volume restore, /db --snapshot 3 --from /old --to node",
+        "password, backup volume password, /db"
+    })
+    void aFormerVerbOfVolumesIsAHiddenAlias(String former, String present, String arguments) {
+        CommandLine root = find("volume").orElseThrow().root().commandLine();
+        CommandLine.ParseResult before = parsed(root, "volume " + former + " " + arguments);
+        CommandLine.ParseResult now = parsed(root, present + " " + arguments);
+
+        assertThat(before.commandSpec().userObject()).hasSameClassAs(now.commandSpec().userObject());
+        assertThat(before.matchedArgs()).extracting(ArgSpec::stringValues).isEqualTo(now.matchedArgs().stream().map(ArgSpec::stringValues).toList());
+        assertThat(now.commandSpec().usageMessage().hidden()).isFalse();
+        assertThat(root.getSubcommands().get("volume").getUsageMessage()).contains("\n  move ").doesNotContain("\n  " + former + " ");
+        assertThat(all()).allSatisfy(command -> assertThat(command.usageMessage().footer()).noneMatch(line -> line.contains("slipway volume " + former)));
+    }
+
+    private static CommandLine.ParseResult parsed(CommandLine root, String words) {
+        CommandLine.ParseResult result = root.parseArgs(words.split(" ", -1));
+        while (result.hasSubcommand()) {
+            result = result.subcommand();
+        }
+        return result;
     }
 
     @Test

@@ -116,9 +116,9 @@ class ContainerDataSystemTest {
         assertThat(in(first, "echo one >/db/rows; " + owners))
                 .isEqualTo("101:102:700 101:102:644 0:0:755 in the image one");
         String archive = folder.resolve("db.tar.gz").toString();
-        cli("volume", "backup", "db", "--path", "/db", archive, "--live");
+        cli("volume", "export", "db", "--path", "/db", archive, "--live");
         in(first, "echo two >/db/rows; echo edited >/site/index.html");
-        cli("volume", "restore", "db", "--path", "/db", archive, "--yes");
+        cli("volume", "import", "db", "--path", "/db", archive, "--yes");
         assertThat(in(task("db", first.id()), owners)).isEqualTo("101:102:700 101:102:644 0:0:755 edited one");
     }
 

@@ -124,10 +124,10 @@ class DumpRestoreSystemTest {
         }
         cli(0, "backup schedule --volumes --key-file " + folder.resolve("key") + " --to " + folder.resolve("store"));
 
-        assertThat(cli(0, "volume recover /late --yes")).contains("backup.restore", "slipway volume accept /late");
-        cli(0, "volume recover /plain --from /late --snapshot 1 --yes");
+        assertThat(cli(0, "backup volume restore /late --yes")).contains("backup.restore", "slipway volume accept /late");
+        cli(0, "backup volume restore /plain --from /late --snapshot 1 --yes");
         for (String name : List.of("/package", "/files", "/pod")) {
-            assertThat(cli(0, "volume recover --yes " + name)).contains(" on ").doesNotContain("warning");
+            assertThat(cli(0, "backup volume restore --yes " + name)).contains(" on ").doesNotContain("warning");
         }
         awaitRunning("package", 1);
         awaitText("/v2/apps/replicas", "backup.restore has ended with 2");
@@ -141,7 +141,7 @@ class DumpRestoreSystemTest {
                 .containsPattern("(?m)^/re\\w+,/re\\w+ +- ");
         assertThat(cli(1, "backup run"))
                 .contains("Not saved  /late (instance 0, data): ", "the restored dump is not loaded yet");
-        assertThat(cli(0, "volume snapshots /late --json"))
+        assertThat(cli(0, "backup volume list /late --json"))
                 .contains("\"number\"")
                 .doesNotContainPattern("number\\W+2");
         assertThat(Stream.of("late", "plain", "replicas", "reader"))

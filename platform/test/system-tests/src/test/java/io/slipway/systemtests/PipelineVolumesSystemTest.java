@@ -23,7 +23,7 @@ class PipelineVolumesSystemTest {
     @Test
     void onlyChunksBlockTheRestoreOfAVolume(@TempDir Path folder, @TempDir Path backups) {
         Path saved = backups.resolve("node.tar.gz");
-        String restore = "volume restore /cassandra --instance 1 " + saved + " --yes";
+        String restore = "volume import /cassandra --instance 1 " + saved + " --yes";
         try (var started = new MasterFleet(
                 folder, MasterFleet.Site.LOOPBACK, 3, Map.of("max-pings", "120"), "cpus:4;mem:6144;disk:30000")) {
             fleet = started;
@@ -31,7 +31,7 @@ class PipelineVolumesSystemTest {
             run("package install kafka");
             run("package install cassandra --wait --set=node.count=3 --set=cassandra.ring-delay-ms=3000");
             run("package install timeseries --wait --set=storage.format=rows");
-            run("volume backup /cassandra --instance 1 " + saved + " --live");
+            run("volume export /cassandra --instance 1 " + saved + " --live");
             var broker = fleet.frontDoor(0)
                     .awaitRunning("kafka", 1, Duration.ofMinutes(5))
                     .get(0);

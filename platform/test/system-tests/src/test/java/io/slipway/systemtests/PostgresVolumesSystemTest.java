@@ -83,6 +83,6 @@ class PostgresVolumesSystemTest {
     }
 
     private void restore(int index, String name) {
-        db.cli("volume", "restore", "/db", folder.resolve(name).toString(), "--instance=" + index, "--yes");
+        db.cli("volume", "import", "/db", folder.resolve(name).toString(), "--instance=" + index, "--yes");
     }
 }

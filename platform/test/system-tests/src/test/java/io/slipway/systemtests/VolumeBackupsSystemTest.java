@@ -111,13 +111,13 @@ class VolumeBackupsSystemTest {
         }
         awaitIn("/shop/db", "echo $(ls data/) $(wc -l <afters)", "rows 3");
         assertThat(Commands.run(
-                        "sh", "-ec", cli("volume password /shop/db") + "restic --no-cache dump --tag good latest dump"))
+                        "sh", "-ec", cli("backup volume password /shop/db") + "restic --no-cache dump --tag good latest dump"))
                 .contains("two");
 
         Slipway developer = slipway.developer("dora", "/shop");
-        assertThat(developer.cli("volume", "password", "/shop/db").exitCode()).isNotZero();
+        assertThat(developer.cli("backup", "volume", "password", "/shop/db").exitCode()).isNotZero();
         assertThat(developer
-                        .cli("volume", "recover", "/shop/db", "--snapshot", "1", "--yes")
+                        .cli("backup", "volume", "restore", "/shop/db", "--snapshot", "1", "--yes")
                         .out())
                 .contains("from backup 1");
         assertThat(developer.cli("volume", "accept", "/shop/db", "--yes").exitCode())
@@ -126,14 +126,14 @@ class VolumeBackupsSystemTest {
 
         cli("app remove /shop/db --wipe --wait --yes");
         deploy("/bank/db", "cmd: exec sleep 3600");
-        assertThat(cli("volume backups"))
+        assertThat(cli("backup volume status"))
                 .containsPattern("/bank/db .* none")
                 .containsPattern("shop_db#.* removed .* ago");
         assertThat(slipway.developer("bert", "/bank")
-                        .cli("volume", "recover", "/bank/db", "--from", "/shop/db", "--yes")
+                        .cli("backup", "volume", "restore", "/bank/db", "--from", "/shop/db", "--yes")
                         .exitCode())
                 .isNotZero();
-        cli("volume recover /bank/db --from /shop/db --yes");
+        cli("backup volume restore /bank/db --from /shop/db --yes");
         cli("volume accept /bank/db --yes");
         awaitIn("/bank/db", "cat data/dump", "two");
     }
@@ -159,7 +159,7 @@ class VolumeBackupsSystemTest {
             loseEverything(folder.resolve("first.backup"));
             String files = "find " + folder.resolve("minio/data/backups") + " -printf '%p %C@\\n' | sort";
             String before = Commands.run("sh", "-c", files);
-            assertThat(cli("volume recover --lost --yes")).contains("Restored /db");
+            assertThat(cli("backup volume restore --lost --yes")).contains("Restored /db");
             awaitIn("/db", "echo $(cat found) $(ls data/later)", "1 1 data/later");
             assertThat(Commands.run("sh", "-c", files))
                     .as("a copy of the cluster writes nothing")
@@ -195,7 +195,7 @@ class VolumeBackupsSystemTest {
         cli("backup fetch --output " + folder.resolve("first.backup"));
 
         loseEverything(folder.resolve("first.backup"));
-        cli("volume recover --lost --yes");
+        cli("backup volume restore --lost --yes");
         awaitOutput("20190", "service", "cassandra", "shell", "--", "-e", "SELECT sum(a) FROM k.t");
     }
 }

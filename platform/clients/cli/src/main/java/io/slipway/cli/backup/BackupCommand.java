@@ -3,13 +3,16 @@ package io.slipway.cli.backup;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.volume.VolumeBackupCommand;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.words.Suggestions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,7 +32,8 @@ import picocli.CommandLine.Spec;
             "%nExamples:",
             "  slipway backup /backup/slipway-$(date +%%F).backup",
             "  slipway backup schedule --to /var/backups/slipway --key-file backup.key",
-            "  slipway backup status"
+            "  slipway backup status",
+            "  slipway backup volume restore /shop/db"
         },
         subcommands = {
             BackupScheduleCommand.class,
@@ -37,7 +41,8 @@ import picocli.CommandLine.Spec;
             BackupRunCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,
-            BackupFetchCommand.class
+            BackupFetchCommand.class,
+            VolumeBackupCommand.class
         })
 public final class BackupCommand extends ApiCommand {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "Output file. It must not exist yet.")
@@ -57,7 +62,7 @@ public final class BackupCommand extends ApiCommand {
     protected void run() {
         if (file.toString().isEmpty()) {
             throw CommandException.usage(
-                    "name a FILE to write, or one of schedule, status, run, list, verify and fetch");
+                    "name a FILE to write, or one of schedule, status, run, list, verify, fetch and volume");
         }
         if (Files.exists(file) && !force) {
             throw new CommandException(
@@ -77,12 +82,13 @@ public final class BackupCommand extends ApiCommand {
         }
     }
 
-    /** A mistyped verb is taken for a file. */
+    /** A mistyped verb is taken for a file, and so is {@code volume} without a verb of its own. */
     private String verbHint() {
-        return Suggestions.nearest(
-                        String.valueOf(file.getFileName()),
-                        Objects.requireNonNull(spec).subcommands().keySet())
-                .map(verb -> " Did you mean 'slipway backup " + verb + "'?")
+        Set<String> verbs =
+                new LinkedHashSet<>(Objects.requireNonNull(spec).subcommands().keySet());
+        verbs.add("volume");
+        return Suggestions.nearest(String.valueOf(file.getFileName()), verbs)
+                .map(verb -> " Did you mean 'slipway backup " + verb + (verb.equals("volume") ? " --help'?" : "'?"))
                 .orElse("");
     }
 }

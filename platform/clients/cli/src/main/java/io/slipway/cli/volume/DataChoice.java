@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments that name a volume in {@code slipway volume backups}. */
+/** The arguments that name a volume in {@code slipway backup volume status}. */
 final class DataChoice {
     @Parameters(arity = "0..1", paramLabel = "VOLUME", description = "Name or id of the volume, or its app or pod.")
     private String name = "";
@@ -39,7 +39,7 @@ final class DataChoice {
 
     DataVolume one(SlipwayClient client) {
         if (name.isEmpty()) {
-            throw CommandException.usage("name a VOLUME; 'slipway volume backups' lists them.");
+            throw CommandException.usage("name a VOLUME; 'slipway backup volume status' lists them.");
         }
         List<DataVolume> all = client.backups().data("/").volumes().stream()
                 .filter(this::allows)
@@ -74,7 +74,7 @@ final class DataChoice {
                 matching.stream().filter(one -> !one.id().isEmpty()).toList();
         List<DataVolume> found = existing.isEmpty() ? matching : existing;
         if (found.isEmpty()) {
-            throw new CommandException("no volume matches '" + name + "'; 'slipway volume backups' lists them.");
+            throw new CommandException("no volume matches '" + name + "'; 'slipway backup volume status' lists them.");
         }
         if (found.size() > 1) {
             throw CommandException.usage(found.size() + " volumes match '" + name + "'; choose one by its id:"

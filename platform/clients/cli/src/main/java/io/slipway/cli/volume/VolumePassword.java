@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "password",
         description = {"Prints the variables with which restic opens the backups of a volume.", "It needs an admin."},
-        footer = {"%nExamples:", "  slipway volume password /shop/db"})
+        footer = {"%nExamples:", "  slipway backup volume password /shop/db"})
 final class VolumePassword extends ApiCommand {
     @Mixin
     private final DataChoice choice = new DataChoice();

@@ -66,7 +66,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
             if (earlier().isPersistent(key)) {
                 throw mount.at()
                         .wrong("'" + key + "' would be empty here: its data is the volume " + fullName(key)
-                                + ". Save it with 'slipway volume backup', remove its"
+                                + ". Save it with 'slipway volume export', remove its"
                                 + " service, and unpack it into the engine's volume");
             }
             ofEngine(mount, engine, declared);

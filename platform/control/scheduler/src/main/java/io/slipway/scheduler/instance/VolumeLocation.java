@@ -241,8 +241,9 @@ public record VolumeLocation(
                 ? "what " + app + " wrote to " + containerPath + " is on the removed node " + hostname
                         + "; to start without it, run: slipway volume remove " + app + " --node " + hostname
                 : "volume " + inWords() + " was lost with node " + hostname
-                        + "; bring it back with 'slipway volume recover --lost', or from a file with 'slipway volume"
-                        + " restore'. Without a backup, give its data up: slipway volume remove " + arguments();
+                        + "; bring it back with 'slipway backup volume restore --lost', or from a file with"
+                        + " 'slipway volume import'. Without a backup, give its data up: slipway volume remove "
+                        + arguments();
     }
 
     private String inWords() {

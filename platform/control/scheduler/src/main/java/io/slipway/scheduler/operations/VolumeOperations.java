@@ -286,7 +286,7 @@ public final class VolumeOperations {
                         409,
                         user.id() + " mounts the engine's volume " + engine
                                 + ", and would not follow the data. Deploy its Compose file again; or give"
-                                + " the volume a name with 'slipway volume rename', and mount it as 'named'");
+                                + " the volume a name with 'slipway volume name', and mount it as 'named'");
             }
         }
         return volume;

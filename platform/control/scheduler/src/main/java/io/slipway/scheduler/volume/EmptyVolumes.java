@@ -108,7 +108,7 @@ public record EmptyVolumes(
                         .map(left -> app.id() + " starts with an empty volume at " + path + ", and "
                                 + describe(left)
                                 + " still exists; 'slipway volume list --orphans' shows it, and"
-                                + " 'slipway volume rename' lets an app mount it"))
+                                + " 'slipway volume name' lets an app mount it"))
                 .findFirst();
     }
 
@@ -158,7 +158,7 @@ public record EmptyVolumes(
         if (!old.id().parent().equals(app.id().parent())) { // a volume cannot leave its group
             String own = Objects.requireNonNullElse(
                     creatable, NamedVolume.fullName(app.id().parent(), NamedVolume.shortName(name)));
-            steps.add("run 'slipway app stop " + old.id() + " --wait', 'slipway volume backup "
+            steps.add("run 'slipway app stop " + old.id() + " --wait', 'slipway volume export "
                     + Objects.requireNonNullElse(left.name(), old.id().toString())
                     + " data.tar.gz' and 'slipway volume create " + own + " --from data.tar.gz'");
         } else if (!name.equals(left.name())) {
@@ -191,7 +191,7 @@ public record EmptyVolumes(
                         + (own.apply(volume.app()).size() == 1
                                 ? ""
                                 : " --instance " + volume.index() + " --path " + volume.containerPath());
-        return "slipway volume rename " + which + " " + name;
+        return "slipway volume name " + which + " " + name;
     }
 
     /** The mounts that get no volume on record, and that the app did not wait for already. */

@@ -142,7 +142,7 @@ public record VolumeNaming(DecisionBuilder builder) {
             notes.add("Volume " + folder.persistenceId() + " on " + folder.hostname() + " is not in the backup. "
                     + (unique && recover(folder, absent).isPresent()
                             ? "It is on record again."
-                            : "It stays an orphan; 'slipway volume restore --from' uses its data."));
+                            : "It stays an orphan; 'slipway volume import --from' uses its data."));
         }
         return notes;
     }

@@ -54,7 +54,7 @@ function Actions({ row, changed }) {
         <p>Its users stop while their volumes are copied, and start on the new node.</p>
         <${Input} name="to" label="Node" help="Its host or id. Without one, any node on which they fit." />
       <//>
-      <${Action} label="Rename" title="Rename ${title(row)}" kind="small" run=${rename} done="Renamed the volume.">
+      <${Action} label="Name" title="Name ${title(row)}" kind="small" run=${rename} done="Named the volume.">
         <${Input} name="name" label="Name" value=${row.names[0] ?? groupOf(row)} required
           help="Other services of the group can mount it by this name. Nothing restarts." />
       <//>`}

@@ -123,7 +123,7 @@ export function Volumes({ service }) {
     <${Card}>
       <${List} list=${list} label="Volumes" columns=${columns}
         none="It has no instances. Their volumes are kept until it is deleted with its data." />
-      <small>To back up, restore or move one, see <code>slipway volume --help</code>.</small>
+      <small>To export, import or move one, see <code>slipway volume --help</code>.</small>
     <//>
     <${StoredData} key=${givenUp} app=${service.id} />`;
 }

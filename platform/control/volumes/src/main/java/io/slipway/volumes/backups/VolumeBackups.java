@@ -219,7 +219,9 @@ public final class VolumeBackups {
                         .or(() -> core.history(origin))
                         .filter(one -> one.title().app().equals(app))
                         .orElseThrow(() -> new ApiError(
-                                404, app + " has no volume '" + origin + "'; 'slipway volume backups' lists them"))));
+                                404,
+                                app + " has no volume '" + origin
+                                        + "'; 'slipway backup volume status' lists them"))));
     }
 
     private CompletableFuture<Stored> find(History volume) {

@@ -120,7 +120,7 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
                         "volume-backup-failed",
                         name,
                         backup + (one.owed().isPresent() ? " has failed: " : " is good, but ") + one.failure(),
-                        "slipway volume backups " + one.title().app()));
+                        "slipway backup volume status " + one.title().app()));
             }
             one.owed()
                     .filter(since -> now.isAfter(since.plus(OVERDUE_MAX)))
@@ -128,7 +128,7 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
                                     "volume-backup-old",
                                     name,
                                     backup + " was due at " + since.truncatedTo(ChronoUnit.SECONDS),
-                                    "slipway volume backups " + one.title().app())
+                                    "slipway backup volume status " + one.title().app())
                             .withSince(since.plus(OVERDUE_MAX))));
             own.forEach(problem ->
                     all.add(problem.withPart(one.origin()).withPath(one.title().app())));

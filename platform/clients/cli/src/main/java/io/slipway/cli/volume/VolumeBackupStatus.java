@@ -15,14 +15,14 @@ import picocli.CommandLine.Parameters;
 
 /** Lists everything that has data, with its last good backup. */
 @Command(
-        name = "backups",
+        name = "status",
         description = {"Lists everything that has data, with its last good backup."},
-        footer = {"%nExamples:", "  slipway volume backups", "  slipway volume backups /shop --json"})
-final class VolumeBackups extends ApiCommand {
+        footer = {"%nExamples:", "  slipway backup volume status", "  slipway backup volume status /shop --json"})
+final class VolumeBackupStatus extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "PATH", description = "An app, pod or group. Default: all.")
     private String path = "/";
 
-    VolumeBackups(Context context) {
+    VolumeBackupStatus(Context context) {
         super(context);
     }
 

@@ -21,18 +21,18 @@ import picocli.CommandLine.Parameters;
 
 /** Replaces the content of a volume. */
 @Command(
-        name = "restore",
+        name = "import",
         description = {
             "Replaces the content of a volume by that of a tar.gz.",
             "Its instance restarts once the archive is unpacked. The content before is kept as an orphan.",
-            "A volume that was lost with its node is restored on another one."
+            "A volume that was lost with its node comes back on another one."
         },
         footer = {
             "%nExamples:",
-            "  slipway volume restore /shop/db db.tar.gz",
-            "  slipway volume restore /shop/db --from ORPHAN    takes a restore back"
+            "  slipway volume import /shop/db db.tar.gz",
+            "  slipway volume import /shop/db --from ORPHAN    takes an import or a restore back"
         })
-final class VolumeRestore extends ApiCommand {
+final class VolumeImport extends ApiCommand {
 
     @Mixin
     private final VolumeChoice choice = new VolumeChoice();
@@ -49,7 +49,7 @@ final class VolumeRestore extends ApiCommand {
     @Mixin
     private final Consent consent = new Consent();
 
-    VolumeRestore(Context context) {
+    VolumeImport(Context context) {
         super(context);
     }
 
@@ -57,7 +57,7 @@ final class VolumeRestore extends ApiCommand {
     protected void run() {
         if ((file == null) == (from == null)) {
             throw CommandException.usage(
-                    "expected either an archive or --from, as in 'slipway volume restore /db db.tar.gz'.");
+                    "expected either an archive or --from, as in 'slipway volume import /db db.tar.gz'.");
         }
         Volume volume = choice.one(client());
         Map<String, Volume> before = ofApp(volume);

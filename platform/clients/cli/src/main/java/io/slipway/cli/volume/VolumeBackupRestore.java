@@ -26,25 +26,25 @@ import picocli.CommandLine.Option;
 
 /** Restores a volume from a scheduled backup, or all volumes whose nodes are lost. */
 @Command(
-        name = "recover",
+        name = "restore",
         description = {
             "Restores a volume from a scheduled backup, or all volumes whose nodes are lost.",
             "The data is verified before its users restart. The content before is kept as an orphan."
         },
         footer = {
             "%nExamples:",
-            "  slipway volume recover /shop/db --snapshot 12",
-            "  slipway volume recover /shop/db --from /shop/old-db",
-            "  slipway volume recover --lost --yes"
+            "  slipway backup volume restore /shop/db --snapshot 12",
+            "  slipway backup volume restore /shop/db --from /shop/old-db",
+            "  slipway backup volume restore --lost --yes"
         })
-final class VolumeRecover extends ApiCommand {
+final class VolumeBackupRestore extends ApiCommand {
     @Mixin
     private final DataChoice choice = new DataChoice();
 
     @Option(
             names = "--snapshot",
             paramLabel = "N",
-            description = "Number in 'slipway volume snapshots'. Default: the newest.")
+            description = "Number in 'slipway backup volume list'. Default: the newest.")
     private @Nullable Long snapshot;
 
     @Option(
@@ -67,7 +67,7 @@ final class VolumeRecover extends ApiCommand {
 
     private record Step(DataVolume target, DataVolume source, Snapshot snapshot) {}
 
-    VolumeRecover(Context context) {
+    VolumeBackupRestore(Context context) {
         super(context);
     }
 
@@ -124,7 +124,7 @@ final class VolumeRecover extends ApiCommand {
         DataVolume target = choice.one(client());
         if (target.id().isEmpty()) {
             throw new CommandException("this volume was removed. Deploy an app with a volume, and run:"
-                    + " slipway volume recover VOLUME --from '"
+                    + " slipway backup volume restore VOLUME --from '"
                     + target.origin() + "'");
         }
 
@@ -176,7 +176,7 @@ final class VolumeRecover extends ApiCommand {
                         .orElseThrow(() -> new CommandException(source.name() + " has no backup"
                                 + (snapshot == null
                                         ? "."
-                                        : " " + snapshot + "; 'slipway volume snapshots' lists them."))));
+                                        : " " + snapshot + "; 'slipway backup volume list' lists them."))));
     }
 
     private Json restore(Step step) {

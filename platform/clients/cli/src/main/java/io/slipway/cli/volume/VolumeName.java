@@ -12,24 +12,24 @@ import picocli.CommandLine.Parameters;
 
 /** Names a volume. */
 @Command(
-        name = "rename",
+        name = "name",
         description = {
             "Gives a volume a name in its group, by which apps, pods and jobs can mount it.",
             "Nothing is copied or restarted, and its present users keep it."
         },
         footer = {
             "%nExamples:",
-            "  slipway volume rename /shop/files uploads",
-            "  slipway volume rename /shop/db data      names the persistent volume of the app /shop/db"
+            "  slipway volume name /shop/files uploads",
+            "  slipway volume name /shop/db data    names the persistent volume of the app /shop/db"
         })
-final class VolumeRename extends ApiCommand {
+final class VolumeName extends ApiCommand {
     @Mixin
     private final VolumeChoice choice = new VolumeChoice();
 
     @Parameters(index = "1", paramLabel = "NAME", description = "The new name, with or without its group.")
     private String name = "";
 
-    VolumeRename(Context context) {
+    VolumeName(Context context) {
         super(context);
     }
 
@@ -38,7 +38,7 @@ final class VolumeRename extends ApiCommand {
         Volume volume = choice.one(client());
         if (!volume.isRecorded()) {
             throw new CommandException("the masters have no record of " + volume.id()
-                    + "; save it with 'slipway volume backup', and use 'slipway volume create --from'.");
+                    + "; save it with 'slipway volume export', and use 'slipway volume create --from'.");
         }
         String group = volume.instance().isPresent() ? Volumes.groupOf(volume.app()) : volume.app();
         String full = name.startsWith("/") ? name : group.replaceFirst("/$", "") + "/" + name;

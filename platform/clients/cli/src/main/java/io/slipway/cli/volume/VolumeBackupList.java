@@ -12,14 +12,14 @@ import picocli.CommandLine.Mixin;
 
 /** Lists the backups of a volume, newest first. */
 @Command(
-        name = "snapshots",
+        name = "list",
         description = {"Lists the backups of a volume, newest first."},
-        footer = {"%nExamples:", "  slipway volume snapshots /shop/db"})
-final class VolumeSnapshots extends ApiCommand {
+        footer = {"%nExamples:", "  slipway backup volume list /shop/db"})
+final class VolumeBackupList extends ApiCommand {
     @Mixin
     private final DataChoice choice = new DataChoice();
 
-    VolumeSnapshots(Context context) {
+    VolumeBackupList(Context context) {
         super(context);
     }
 

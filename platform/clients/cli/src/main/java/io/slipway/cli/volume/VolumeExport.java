@@ -18,17 +18,17 @@ import picocli.CommandLine.Parameters;
 
 /** Downloads a volume. */
 @Command(
-        name = "backup",
+        name = "export",
         description = {
             "Writes a volume to a tar.gz, with owners, modes and links.",
             "Its instance is stopped meanwhile, so that the files fit together."
         },
         footer = {
             "%nExamples:",
-            "  slipway volume backup /shop/db db.tar.gz",
-            "  slipway volume backup /shop/uploads uploads.tar.gz --live"
+            "  slipway volume export /shop/db db.tar.gz",
+            "  slipway volume export /shop/uploads uploads.tar.gz --live"
         })
-final class VolumeBackup extends ApiCommand {
+final class VolumeExport extends ApiCommand {
     @Mixin
     private final VolumeChoice choice = new VolumeChoice();
 
@@ -44,7 +44,7 @@ final class VolumeBackup extends ApiCommand {
     @Mixin
     private final Consent consent = new Consent();
 
-    VolumeBackup(Context context) {
+    VolumeExport(Context context) {
         super(context);
     }
 
@@ -65,7 +65,7 @@ final class VolumeBackup extends ApiCommand {
                                     ? "an instance of " + volume.app()
                                     : String.join(", ", volume.users()))
                             + " while its volume is copied?",
-                    "a backup stops the instance unless it is --live. Nothing was done");
+                    "an export stops the instance unless it is --live. Nothing was done");
         }
         try {
             long bytes = WholeFile.replace(file.toAbsolutePath(), WholeFile.PRIVATE, out -> download(volume, out));
