@@ -2,10 +2,10 @@ package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.json.Json;
-import io.slipway.installer.inventory.Cidr;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.plan.Firewall;
+import io.slipway.runtime.text.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -56,7 +56,7 @@ final class FirewallCommand extends PhaseCommand {
     @Override
     void run() {
         for (String network : networks) {
-            if (Cidr.parse(network).isEmpty()) {
+            if (Cidr.read(network).isEmpty()) {
                 throw CommandException.usage("--network " + network + ": expected an IPv4 network such as 10.0.0.0/24");
             }
         }

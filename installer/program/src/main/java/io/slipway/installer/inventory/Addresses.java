@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.runtime.text.Cidr;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,7 @@ final class Addresses {
 
     /** Whether this is a host name or an IPv4 address. */
     static boolean isHost(String text) {
-        return isIpv4(text)
+        return Cidr.isAddress(text)
                 || (NAME.matcher(text).matches() && !NUMBERS.matcher(text).matches());
     }
 
@@ -32,7 +33,7 @@ final class Addresses {
         if (user.matches() && isHost(user.group(2))) {
             return "; for another user write {address: " + user.group(2) + ", ssh-user: " + user.group(1) + "}";
         }
-        if (ZEROS.matcher(text).find() && isIpv4(text.replaceAll("(^|\\.)0+(?=[0-9])", "$1"))) {
+        if (ZEROS.matcher(text).find() && Cidr.isAddress(text.replaceAll("(^|\\.)0+(?=[0-9])", "$1"))) {
             return "; remove the leading zeros, which programs interpret differently";
         }
         if (text.matches("\\S+([\\s;]+\\S+)+")) {
@@ -43,24 +44,11 @@ final class Addresses {
 
     /** Whether this is an IP address. */
     static boolean isIp(String text) {
-        return isIpv4(text) || isIpv6(text);
+        return Cidr.isAddress(text) || isIpv6(text);
     }
 
     /** Whether this is an IPv6 address. */
     static boolean isIpv6(String text) {
         return IPV6.matcher(text).matches();
-    }
-
-    static boolean isIpv4(String text) {
-        String[] parts = text.split("\\.", -1);
-        if (parts.length != 4) {
-            return false;
-        }
-        for (String part : parts) {
-            if (!part.matches("0|[1-9][0-9]{0,2}") || Integer.parseInt(part) > 255) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.words.Suggestions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -172,11 +173,11 @@ public final class InventoryReader {
     }
 
     private static boolean isRange(String text) {
-        return Cidr.parse(text)
-                .filter(range -> range.isAligned() && range.prefix() >= 10 && range.prefix() <= 23)
+        return Cidr.read(text)
+                .filter(range -> range.isAligned() && range.bits() >= 10 && range.bits() <= 23)
                 .filter(range -> Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
-                        .flatMap(block -> Cidr.parse(block).stream())
-                        .anyMatch(block -> block.overlaps(range) && block.prefix() <= range.prefix()))
+                        .map(Cidr::of)
+                        .anyMatch(block -> block.overlaps(range) && block.bits() <= range.bits()))
                 .isPresent();
     }
 

@@ -1,12 +1,12 @@
 package io.slipway.installer.network;
 
-import io.slipway.installer.inventory.Cidr;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.preflight.DnsPortCheck;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
+import io.slipway.runtime.text.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ record NetworkChecks(Inventory inventory, Map<HostSpec, Facts> facts) {
 
     /** A wider route to a gateway, such as 10.0.0.0/8, does not say that these addresses are in use. */
     private Optional<String> overlap(HostSpec host, String range) {
-        Cidr wanted = Cidr.parse(range).orElseThrow();
+        Cidr wanted = Cidr.read(range).orElseThrow();
         Facts known = of(host);
         return Stream.of(
                         known.all("route").stream(),
@@ -43,8 +43,8 @@ record NetworkChecks(Inventory inventory, Map<HostSpec, Facts> facts) {
                         Stream.concat(known.all("nameserver").stream(), inventory.resolvers().stream())
                                 .map(address -> address + " (a name server)"))
                 .flatMap(Function.identity())
-                .filter(text -> Cidr.parse(text.split(" ", 2)[0])
-                        .filter(used -> used.prefix() >= (text.contains(" via ") ? wanted.prefix() : WIDEST_ROUTE)
+                .filter(text -> Cidr.read(text.split(" ", 2)[0])
+                        .filter(used -> used.bits() >= (text.contains(" via ") ? wanted.bits() : WIDEST_ROUTE)
                                 && used.overlaps(wanted))
                         .isPresent())
                 .findFirst();
@@ -98,7 +98,7 @@ record NetworkChecks(Inventory inventory, Map<HostSpec, Facts> facts) {
                     known,
                     inventory.withContainerNames(),
                     !known.all("own-unit").isEmpty()));
-            boolean numbered = Cidr.parse(host.address()).isPresent()
+            boolean numbered = Cidr.read(host.address()).isPresent()
                     || inventory.ipDetect().isPresent()
                     || known.numbers().containsKey(host.address());
             found.add(judge(

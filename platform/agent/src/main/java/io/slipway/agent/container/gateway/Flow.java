@@ -1,5 +1,6 @@
 package io.slipway.agent.container.gateway;
 
+import io.slipway.runtime.text.Cidr;
 import java.io.IOException;
 import java.util.List;
 
@@ -28,7 +29,7 @@ record Flow(Attributes entry) {
     Destination asked() {
         Attributes tuple = entry.get(ORIGINAL);
         return new Destination(
-                Subnet.text((int) tuple.get(ADDRESSES).get(2).number()),
+                Cidr.text(tuple.get(ADDRESSES).get(2).number()),
                 (int) tuple.get(PORTS).get(3).number(),
                 tuple.get(PORTS).get(1).number() == UDP);
     }
@@ -37,7 +38,7 @@ record Flow(Attributes entry) {
     Forward way() {
         Attributes tuple = entry.get(REPLY);
         return new Forward(
-                asked(), Subnet.text((int) tuple.get(ADDRESSES).get(1).number()), (int)
+                asked(), Cidr.text(tuple.get(ADDRESSES).get(1).number()), (int)
                         tuple.get(PORTS).get(2).number());
     }
 

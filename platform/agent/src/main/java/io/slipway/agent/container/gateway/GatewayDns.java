@@ -1,5 +1,6 @@
 package io.slipway.agent.container.gateway;
 
+import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.text.ClusterDomains;
 import java.io.Closeable;
 import java.io.IOException;
@@ -127,7 +128,7 @@ record GatewayDns(SocketAddress cluster, InetSocketAddress upstream, Supplier<Ga
                 .put(query, HEADER, end - HEADER);
         if (answers) {
             response.putShort((short) (0xc000 | HEADER)).putInt(ADDRESS_RECORD).putInt(1); // the same name, for 1 s
-            response.putShort((short) Integer.BYTES).putInt(Subnet.number(address));
+            response.putShort((short) Integer.BYTES).putInt((int) Cidr.of(address).first());
         }
         return response.array();
     }

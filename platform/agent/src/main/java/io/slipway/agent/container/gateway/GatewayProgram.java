@@ -2,6 +2,7 @@ package io.slipway.agent.container.gateway;
 
 import com.sun.jna.NativeLibrary;
 import io.slipway.agent.container.ResolverFile;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,10 +56,10 @@ public final class GatewayProgram {
      *
      * @see <a href="https://man7.org/linux/man-pages/man7/rtnetlink.7.html">rtnetlink(7)</a>
      */
-    private static void takeAddresses(Subnet range) throws IOException {
+    private static void takeAddresses(Cidr range) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(8).order(ByteOrder.nativeOrder());
         head.put(Netlink.IPV4).put((byte) range.bits()).putShort((short) 0).putInt(1); // the first interface
-        Attributes local = Attributes.NONE.with(2, range.base() + 1); // IFA_LOCAL
+        Attributes local = Attributes.NONE.with(2, (int) range.first() + 1); // IFA_LOCAL
         Netlink.ROUTE.send(
                 List.of(Netlink.message(NEW_ADDRESS, Netlink.CREATE | Netlink.REPLACE, head.array(), local)));
     }

@@ -1,5 +1,6 @@
 package io.slipway.agent.container.gateway;
 
+import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.text.ClusterDomains;
 import java.io.Closeable;
 import java.io.IOException;
@@ -179,7 +180,7 @@ public final class GatewayServer implements Closeable {
     private String seenBy(String client, String address) {
         boolean loopback = address.startsWith("127.") || address.equals("0.0.0.0");
         return address.contains(":")
-                        || subnet.contains(address)
+                        || subnet.range().overlaps(Cidr.of(address))
                         || (loopback && client.equals(subnet.engine()) && subnet.isOnThisMachine())
                 ? address
                 : standIns.assign(address, this::inUse);

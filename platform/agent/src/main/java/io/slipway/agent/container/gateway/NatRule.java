@@ -3,6 +3,7 @@ package io.slipway.agent.container.gateway;
 import static io.slipway.agent.container.gateway.Attributes.NONE;
 import static io.slipway.agent.container.gateway.Attributes.bytesOf;
 
+import io.slipway.runtime.text.Cidr;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,7 @@ record NatRule(Attributes expressions) {
     NatRule betweenContainers(Subnet subnet) {
         NatRule rule = this;
         for (int end : List.of(SOURCE_AT, DESTINATION_AT)) {
-            rule = rule.field(IP_HEADER, end, AT_LEAST, address(subnet.address(0)))
+            rule = rule.field(IP_HEADER, end, AT_LEAST, address(subnet.range().address(0)))
                     .field(IP_HEADER, end, LESS, address(subnet.standIns().address(0)));
         }
         return rule;
@@ -101,6 +102,6 @@ record NatRule(Attributes expressions) {
     }
 
     private static byte[] address(String text) {
-        return bytesOf(Subnet.number(text), Integer.BYTES);
+        return bytesOf((int) Cidr.of(text).first(), Integer.BYTES);
     }
 }

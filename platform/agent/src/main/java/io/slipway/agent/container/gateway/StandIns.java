@@ -1,6 +1,7 @@
 package io.slipway.agent.container.gateway;
 
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.text.Cidr;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +20,11 @@ import java.util.stream.IntStream;
  * Thread-safe; blocks.
  */
 final class StandIns {
-    private final Subnet range;
+    private final Cidr range;
     private final Path file;
     private final List<String> originals = new ArrayList<>();
 
-    StandIns(Subnet range, Path file) throws IOException {
+    StandIns(Cidr range, Path file) throws IOException {
         this.range = range;
         this.file = file;
         if (Files.exists(file)) {
@@ -32,7 +33,7 @@ final class StandIns {
     }
 
     private int capacity() {
-        return range.size() - 2;
+        return (int) range.size() - 2;
     }
 
     /** @param inUse the cluster's addresses that serve; when all stand-ins are taken, another one loses its own */

@@ -2,6 +2,7 @@ package io.slipway.agent.container.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.time.Pause;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -194,7 +195,7 @@ class GatewayTest implements ClusterAccess {
 
     @Test
     void whenAllAddressesAreTakenAnUnusedOneIsGivenAway() throws IOException {
-        StandIns two = new StandIns(new Subnet(SUBNET.base(), 30), folder.resolve("two"));
+        StandIns two = new StandIns(new Cidr(SUBNET.range().first(), 30), folder.resolve("two"));
 
         assertThat(Stream.of("a", "b", "c", "a").map(one -> two.assign(one, () -> Set.of("a"))))
                 .containsExactly("127.77.0.1", "127.77.0.2", "127.77.0.2", "127.77.0.1");

@@ -2,6 +2,7 @@ package io.slipway.agent.container.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.text.Cidr;
 import org.junit.jupiter.api.Test;
 
 class SubnetTest {
@@ -10,7 +11,7 @@ class SubnetTest {
     void theGatewayIsInTheRangeOfTheContainers() {
         Subnet subnet = Subnet.parse("10.9.0.0/24");
 
-        assertThat(subnet.containers()).isEqualTo(new Subnet(subnet.base() + 64, 26));
+        assertThat(subnet.containers()).isEqualTo(Cidr.parse("10.9.0.64/26"));
         assertThat(subnet.gateway()).isEqualTo("10.9.0.126");
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.vips.table;
 
 import io.slipway.marathonapi.VipLabel;
 import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.text.ShortNames;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -157,11 +158,11 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
                 return address; // a published port of a cluster on one machine, where any task could listen as well
             }
             require(
-                    RESERVED.stream().noneMatch(network -> Ipv4.isIn(address, network)),
+                    RESERVED.stream().noneMatch(network -> Cidr.of(network).overlaps(Cidr.of(address))),
                     "this address is reserved; use a name, such as /web:80");
             require(!nodes.contains(address), "this is the address of a node; use a name, such as /web:80");
             require(
-                    networks.stream().anyMatch(network -> Ipv4.isIn(address, network)),
+                    networks.stream().anyMatch(network -> Cidr.of(network).overlaps(Cidr.of(address))),
                     "this address is not in the masters' setting vip-networks; add it there, or use a name");
             return address;
         }

@@ -2,8 +2,8 @@ package io.slipway.topology.network.agent;
 
 import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.kernel.Devices;
-import io.slipway.topology.network.plan.Cidr;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.vips.nft.Programs;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.slipway.topology.network.agent;
 
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.TaskInfo;
-import io.slipway.topology.network.plan.Cidr;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.Tenant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.slipway.topology.network.kernel;
 import io.slipway.mesosapi.SubordinateIds;
 import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.resources.Value;
-import io.slipway.topology.network.plan.Cidr;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.Party;
 import io.slipway.topology.network.plan.TeamMode;

@@ -7,7 +7,7 @@ import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
-import io.slipway.topology.network.plan.Cidr;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.Party;

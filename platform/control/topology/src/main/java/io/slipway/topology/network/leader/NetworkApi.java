@@ -27,7 +27,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
-import io.slipway.topology.network.plan.Cidr;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.NodeReport;

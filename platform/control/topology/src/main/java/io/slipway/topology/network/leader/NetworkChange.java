@@ -1,6 +1,6 @@
 package io.slipway.topology.network.leader;
 
-import io.slipway.topology.network.plan.Cidr;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.TeamMode;
 import java.util.List;

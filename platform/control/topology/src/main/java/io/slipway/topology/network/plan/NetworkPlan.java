@@ -2,6 +2,7 @@ package io.slipway.topology.network.plan;
 
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
+import io.slipway.runtime.text.Cidr;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

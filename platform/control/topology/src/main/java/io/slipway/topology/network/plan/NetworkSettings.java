@@ -1,5 +1,6 @@
 package io.slipway.topology.network.plan;
 
+import io.slipway.runtime.text.Cidr;
 import java.util.List;
 
 /**

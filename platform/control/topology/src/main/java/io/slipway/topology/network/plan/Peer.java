@@ -1,6 +1,7 @@
 package io.slipway.topology.network.plan;
 
 import io.slipway.resources.PortRange;
+import io.slipway.runtime.text.Cidr;
 import java.util.List;
 
 /**
