@@ -29,6 +29,7 @@
         <module>platform/api/marathon-api</module>
         <module>platform/api/cosmos-api</module>
         <module>platform/api/client</module>
+        <module>platform/api/definitions</module>
         <module>platform/api/endpoints</module>
         <module>platform/api/placement</module>
         <module>platform/api/framework</module>
@@ -57,6 +58,8 @@
         <module>platform/control/volumes</module>
         <module>platform/control/ui</module>
         <module>platform/clients/compose</module>
+        <module>platform/control/validation</module>
+        <module>platform/clients/deploy</module>
         <module>platform/clients/cli</module>
         <module>platform/clients/testcontainers</module>
         <module>platform/control/topology</module>
@@ -681,6 +684,21 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-compose</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-definitions</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-validation</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-deploy</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -10,6 +10,14 @@
     <artifactId>slipway-installer</artifactId>
     <description>Makes a cluster of machines that are reached by SSH</description>
     <dependencies>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-definitions</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-deploy</artifactId>
+        </dependency>
         <!-- For io.slipway.cli.command and io.slipway.cli.terminal. -->
         <dependency>
             <groupId>io.slipway</groupId>

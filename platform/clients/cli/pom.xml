@@ -12,6 +12,18 @@
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-definitions</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-deploy</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-validation</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-artifacts</artifactId>
         </dependency>
         <dependency>
@@ -53,11 +65,6 @@
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.github.java-diff-utils</groupId>
-            <artifactId>java-diff-utils</artifactId>
-            <version>4.15</version>
         </dependency>
         <dependency>
             <groupId>info.picocli</groupId>

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
     Need.SHOP_IMAGES,
     Need.CURL
 })
-@LongTest(guards = {"shop", "compose"})
+@LongTest(guards = {"deploy", "definitions", "shop", "compose"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallShopTest {
     private static final String HOSTS = "198.18.0.0/16";

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
     Need.COMPOSE,
     Need.MINIO
 })
-@LongTest(guards = {"compose", "backups", "installer", "volumes"})
+@LongTest(guards = {"deploy", "definitions", "compose", "backups", "installer", "volumes"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallSiteTest {
     private static final String EXEC = "slipway app exec /site/web -- ";

@@ -205,8 +205,7 @@ class DataCommandsSystemTest extends TlsCluster {
         assertThat(used("/shop/db").task()).isEqualTo(task);
         assertThat(in(db, "cat rows")).isEqualTo("later");
 
-        String kept =
-                run(developer, 0, "volume import /shop/db ^/db.tgz --yes").split("'")[1];
+        String kept = run(developer, 0, "volume import /shop/db ^/db.tgz --yes").split("'")[1];
         assertThat(in(used("/shop/db"), "cksum rows")).isEqualTo(sum);
         assertThat(run(developer, 1, "volume move /shop/db --yes --to " + db.agentId()))
                 .contains("already");

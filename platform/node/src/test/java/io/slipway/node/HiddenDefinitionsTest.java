@@ -58,6 +58,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /slipway/v1/overview/services/TEAM/web /slipway/v1/overview/search?q=TEAM /slipway/v1/overview/jobs
             /slipway/v1/overview/releases /slipway/v1/overview/events /slipway/v1/overview/routes
             /slipway/v1/history/cluster /slipway/v1/groups/TEAM/history /slipway/v1/history/services/TEAM/of-TEAM
+            /slipway/v1/workloads/TEAM/web/rollback?to=VERSION
             /slipway/v1/overview/secrets /mesos/state /master/state.json /mesos/frameworks /mesos/tasks
             /mesos/api/v1:GET_STATE /mesos/master/api/v1:GET_TASKS /mesos/api/v1:SUBSCRIBE /agent/AGENT/state
             /agent/AGENT/api/v1:GET_STATE /agent/AGENT/slave(1)/api/v1:GET_TASKS /system/v1/logs/v2/task/TASK""";
@@ -232,7 +233,8 @@ class HiddenDefinitionsTest extends TlsCluster {
                         route.template().text().replace("{agent}", "AGENT").replaceAll("\\|[^/]+", "");
                 // The others are listed above, or need more than a role.
                 if (route.need() == Need.VIEW
-                        && !path.matches(".*[{*].*|.*/overview/(stream|users|audit|tokens)|.*/v1/images.*|.*/vips/node")) {
+                        && !path.matches(
+                                ".*[{*].*|.*/overview/(stream|users|audit|tokens)|.*/v1/images.*|.*/vips/node")) {
                     others.add(route.methods().contains("GET") ? path : path + ":");
                 }
             }

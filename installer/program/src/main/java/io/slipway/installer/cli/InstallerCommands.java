@@ -4,6 +4,7 @@ import io.slipway.backups.file.BackupException;
 import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.CommandLines;
+import io.slipway.definitions.DeployException;
 import io.slipway.installer.credentials.CredentialsException;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.release.ReleaseException;
@@ -56,6 +57,7 @@ public final class InstallerCommands {
             return host.found() + "; " + host.remedy() + ".";
         }
         if (failure instanceof CommandException
+                || failure instanceof DeployException
                 || failure instanceof StateException
                 || failure instanceof BackupException
                 || failure instanceof RolloutException

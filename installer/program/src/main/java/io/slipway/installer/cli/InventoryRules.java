@@ -1,7 +1,7 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.ClusterFileRules;
-import io.slipway.cli.command.Finding;
+import io.slipway.definitions.Finding;
 import io.slipway.installer.inventory.InventoryReader;
 import io.slipway.runtime.text.SourceText;
 import java.util.List;

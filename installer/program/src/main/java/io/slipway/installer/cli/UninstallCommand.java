@@ -1,9 +1,9 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.command.DataGuard;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
+import io.slipway.deploy.watch.DataGuard;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;

@@ -1,7 +1,7 @@
 package io.slipway.installer.rollout;
 
-import io.slipway.cli.command.DataGuard;
 import io.slipway.client.Volumes;
+import io.slipway.deploy.watch.DataGuard;
 import io.slipway.installer.steps.HostVolume;
 import java.time.Instant;
 import java.util.List;

@@ -88,7 +88,17 @@ public final class Groups {
 
     /** Plans a rollback to a version of {@link #history}, or with an empty one to the previous. Changes nothing. */
     public Rollback planRollback(String id, String version) {
-        return new Rollback(api.get(Paths.below(TIMELINES, id) + "/rollback?to=" + Paths.value(version)));
+        return planRollback(id, version, false);
+    }
+
+    /** The same. With {@code withoutData} a member also returns to a version that lacks one of its volumes. */
+    public Rollback planRollback(String id, String version, boolean withoutData) {
+        return planRollback(api, Paths.below(TIMELINES, id), version, withoutData);
+    }
+
+    static Rollback planRollback(ApiClient api, String of, String version, boolean withoutData) {
+        return new Rollback(
+                api.get(of + "/rollback?to=" + Paths.value(version) + (withoutData ? "&withoutData=true" : "")));
     }
 
     /** Creates a group with its apps. */

@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import java.util.List;
 
 /**
@@ -44,6 +45,11 @@ public record ReleasePlan(Json json) {
      * @param subject the host, dependency or field, if its code has one
      */
     public record CodedWarning(String code, String message, String app, String subject) {
+        /** Whether it has this code. */
+        public boolean is(WarningCode wanted) {
+            return code.equals(wanted.text());
+        }
+
         /** Reads a warning of masters of release 0.3.0 or earlier. */
         public static CodedWarning ofOlderMasters(String message) {
             Warning read = FixedWording.warning(message);

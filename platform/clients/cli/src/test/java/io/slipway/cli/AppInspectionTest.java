@@ -52,7 +52,8 @@ class AppInspectionTest {
                 .on("POST /slipway/v1/releases", http -> {
                     assertThat(http.query().first("dryRun")).contains("true");
                     return HttpResponse.json(200, """
-                        {"steps":[{"actions":[{"action":"RestartApplication","app":"/web"}]}]}""");
+                        {"steps":[{"actions":[{"action":"RestartApplication","app":"/web"}]}],
+                         "changes":[{"id":"/web","action":"restart","before":{"mem":128},"after":{"mem":256}}]}""");
                 });
 
         CommandRun run =

@@ -3,6 +3,7 @@ package io.slipway.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.json.Json;
+import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -45,10 +46,7 @@ class DeployTest {
             return HttpResponse.json(200, Json.object().with("app", app).toString());
         });
         door.on("GET /v2/deployments", http -> HttpResponse.json(200, stuck ? "[{\"id\":\"dep-1\"}]" : "[]"));
-        door.on(
-                BEGIN,
-                http -> HttpResponse.json(
-                        201, release("deploying", List.of("dep-1")).toString()));
+        door.on(BEGIN, http -> planned(http, 201, release("deploying", List.of("dep-1"))));
         door.on(
                 "GET /slipway/v1/releases/rel-1",
                 http -> HttpResponse.json(200, release.apply(++polls).toString()));
@@ -62,6 +60,17 @@ class DeployTest {
                 .with("since", NEW)
                 .with("apps", Json.parse("[{\"id\":\"/shop/cart\"}]"))
                 .with("deployments", Json.texts(deployments));
+    }
+
+    /** An answer with the plan for the one app of the request. */
+    private static HttpResponse planned(HttpRequest request, int status, Json answer) {
+        Json sent = Json.parse(request.text()).get("apps").items().get(0);
+        Json change = Json.parse(
+                        "{\"action\":\"restart\",\"before\":{\"cmd\":\"serve\",\"instances\":1,\"healthChecks\":[{}]}}")
+                .with("id", sent.get("id"))
+                .with("after", sent);
+        return HttpResponse.json(
+                status, answer.with("changes", Json.array(List.of(change))).toString());
     }
 
     private static Json problem(String kind, String message) {
@@ -356,7 +365,7 @@ class DeployTest {
     @Test
     void acceptsWindowsFiles() throws Exception {
         look(OLD, "0 RUNNING+ " + OLD);
-        door.on(BEGIN, 200, "{\"steps\":[]}");
+        door.on(BEGIN, http -> planned(http, 200, Json.object()));
         String text = "\uFEFF{\"id\": \"/shop/cart\",\r\n \"cmd\": \"echo ${msg} é\"}\r\n";
         Path file = folder.resolve("app.json");
         Path variables = Files.writeString(folder.resolve("a.env"), "\uFEFFmsg=ö\r\n");
@@ -376,14 +385,13 @@ class DeployTest {
     @Test
     void warnsAboutMissingHealthChecks() throws Exception {
         look(OLD, "0 RUNNING+ " + OLD);
-        door.on(BEGIN, 200, "{\"steps\":[]}");
+        door.on(BEGIN, http -> planned(http, 200, Json.object()));
         String definition = "{\"id\":\"/shop/cart\",\"cmd\":\"serve $PORT0 \\u001b[31m\",\"cpus\":null}";
 
         CommandRun run = deploy(Map.of(), "-f", definition(definition), "--dry-run");
 
         assertThat(run.out())
-                .contains("cmd serve -> serve $PORT0 \\u001b[31m;")
-                .contains("cpus none -> 1")
+                .contains("cmd serve -> serve $PORT0 \\u001b[31m; healthChecks removed")
                 .contains("warning: /shop/cart: it has no healthChecks");
     }
 
@@ -481,8 +489,11 @@ class DeployTest {
         look(OLD, "0 RUNNING+ " + OLD);
         door.on(BEGIN, http -> {
             assertThat(http.query().first("dryRun")).contains("true");
-            return HttpResponse.json(
-                    200, "{\"steps\":[{\"actions\":[{\"action\":\"RestartApplication\",\"app\":\"/shop/cart\"}]}]}");
+            return planned(
+                    http,
+                    200,
+                    Json.parse(
+                            "{\"steps\":[{\"actions\":[{\"action\":\"RestartApplication\",\"app\":\"/shop/cart\"}]}]}"));
         });
 
         CommandRun run = deploy(Map.of(), "-f", definition("{\"id\":\"/shop/cart\",\"cmd\":\"new\"}"), "--dry-run");

@@ -2,9 +2,9 @@ package io.slipway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.cli.app.LogTail;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.LogTail;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.NetworkTransport;
 import java.net.URI;

@@ -180,7 +180,8 @@ class MasterTest {
         assertThat(CommandRun.of(door, "backup", "volume").err()).contains("asked for the state");
         assertThat(CommandRun.of(door, "backup", "volume", "--force").err()).contains("asked for the state");
         assertThat(CommandRun.of(door, "backup", "--force", "volume").err()).contains("asked for the state");
-        assertThat(CommandRun.of(door, "backup", "--json", "volume", "status").exitCode()).isEqualTo(2);
+        assertThat(CommandRun.of(door, "backup", "--json", "volume", "status").exitCode())
+                .isEqualTo(2);
         assertThat(CommandRun.of(door, "backup", "volume", "--help").out()).contains("\n  restore ");
         assertThat(CommandRun.of(door, "backup", "--help").out()).contains("\n  volume ");
     }
@@ -193,7 +194,9 @@ class MasterTest {
 
         assertThat(bash).contains("_picocli_slipway_volume_export()", "_picocli_slipway_backup_volume_restore()");
         assertThat(fish).containsPattern(below + "export ");
-        assertThat(bash).containsPattern("commands=\"[^\"]*\\bmove\\b").doesNotContainPattern("commands=\"[^\"]*\\bsnapshots\\b");
+        assertThat(bash)
+                .containsPattern("commands=\"[^\"]*\\bmove\\b")
+                .doesNotContainPattern("commands=\"[^\"]*\\bsnapshots\\b");
         for (String former : "backup restore rename backups snapshots recover password".split(" ", -1)) {
             assertThat(bash).doesNotContain("_picocli_slipway_volume_" + former + "(");
             assertThat(fish).doesNotContainPattern(below + former + " ");

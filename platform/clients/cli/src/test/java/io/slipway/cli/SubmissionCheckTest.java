@@ -170,11 +170,11 @@ class SubmissionCheckTest {
     }
 
     @Test
-    void aMisspellingThatDropsNothingReachesTheClusterAndIsNoChange() {
+    void aMisspellingThatDropsNothingReachesTheCluster() {
         CommandRun run = run("deploy", APP + "memory: 64");
 
         assertThat(door.bodies(RELEASES)).singleElement().asString().contains("\"memory\":64");
-        assertThat(run.out() + run.err()).contains("/shop/web: cmd").doesNotContain("memory none");
+        assertThat(run.err()).contains("warning: standard input:4: /memory: unknown field");
     }
 
     @Test

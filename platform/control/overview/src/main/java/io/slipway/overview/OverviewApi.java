@@ -31,7 +31,6 @@ import io.slipway.overview.rows.ServiceRows;
 import io.slipway.overview.rows.ServiceStatus;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.loop.Failures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -128,13 +127,6 @@ public final class OverviewApi implements HttpHandler {
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
         return router.handle(request);
-    }
-
-    /** The response to a master that is overloaded or stops. Other failures are thrown again. */
-    public static HttpResponse failed(Throwable failure) {
-        return Failures.cause(failure) instanceof RejectedExecutionException busy
-                ? RetryResponses.unavailable(busy)
-                : Routes.answerTo(failure);
     }
 
     /** The services are read while the master takes its snapshot. */

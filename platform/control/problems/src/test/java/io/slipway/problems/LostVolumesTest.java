@@ -82,7 +82,9 @@ class LostVolumesTest {
                     assertThat(one.next()).isEqualTo("slipway backup volume restore --lost /shop/db");
                     assertThat(one.cause())
                             .startsWith("volume data of /shop/db (instance 0) was lost")
-                            .containsSubsequence("backup volume restore --lost", "volume remove /shop/db --instance 0 --path 'data'");
+                            .containsSubsequence(
+                                    "backup volume restore --lost",
+                                    "volume remove /shop/db --instance 0 --path 'data'");
                 });
         assertThat(roots(listed(List.of(DB), true))).map(Problem::kind).containsExactly("volumes-lost");
         assertThat(listed(List.of(), true).problems()).isEmpty();

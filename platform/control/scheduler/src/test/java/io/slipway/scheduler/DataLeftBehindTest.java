@@ -44,9 +44,7 @@ class DataLeftBehindTest {
         releases.live(definition(kind, volume, "db"));
         String renamed = definition(kind, volume, "orders");
         String[] words = {
-            "/shop/orders would start with an empty volume",
-            "slipway volume name /shop/db ",
-            kind + " remove /shop/db"
+            "/shop/orders would start with an empty volume", "slipway volume name /shop/db ", kind + " remove /shop/db"
         };
 
         absent(false, false);

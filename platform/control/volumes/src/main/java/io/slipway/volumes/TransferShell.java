@@ -56,7 +56,11 @@ final class TransferShell {
         try {
             input.get().forEach(this::perform);
         } catch (RuntimeException | Error e) { // its instances must not stay stopped
-            LOG.error("the {} of {} has failed", transfer.order().kind(), transfer.order().volume(), e);
+            LOG.error(
+                    "the {} of {} has failed",
+                    transfer.order().kind(),
+                    transfer.order().volume(),
+                    e);
             core.failed("it ended unexpectedly; see the leader's log").forEach(this::perform);
         }
     }

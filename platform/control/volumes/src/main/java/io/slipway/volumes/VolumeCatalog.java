@@ -82,12 +82,12 @@ record VolumeCatalog(
             boolean recorded,
             @Nullable Instant lastBackup) {}
 
-    /** @param known null for a folder that is not on record */
-    record Item(Row row, VolumeOperations.@Nullable Known known, VolumeCalls.@Nullable Stored stored) {
-        /** Whether its node has answered that it has no folder for it. */
-        boolean isAbsent() {
-            return row.note().startsWith(NO_FOLDER);
-        }
+    /**
+     * @param known null for a folder that is not on record
+     * @param isAbsent whether its node has answered that it has no folder for it
+     */
+    record Item(
+            Row row, VolumeOperations.@Nullable Known known, VolumeCalls.@Nullable Stored stored, boolean isAbsent) {
 
         /** Whether it has a restored dump that is not loaded yet. */
         boolean isUnloaded() {
@@ -146,12 +146,14 @@ record VolumeCatalog(
         return scheduler
                 .volumes(VolumeOperations::inventory)
                 .thenCompose(before -> master.fleet()
-                        .thenComposeAsync(fleet -> ask(
-                                fleet.agents().stream()
-                                        .filter(one -> on.test(one.id().value())),
-                                before,
-                                path,
-                                measure), executor))
+                        .thenComposeAsync(
+                                fleet -> ask(
+                                        fleet.agents().stream()
+                                                .filter(one -> on.test(one.id().value())),
+                                        before,
+                                        path,
+                                        measure),
+                                executor))
                 // Read again: a volume is on record before it has a folder, so a new one is never taken for an orphan.
                 .thenCompose(answers -> scheduler
                         .volumes(VolumeOperations::inventory)
@@ -223,7 +225,7 @@ record VolumeCatalog(
         for (Answer answer : answers) {
             answer.volumes().stream()
                     .filter(one -> !recorded.contains(one.id()) && wanted.test(VolumeNames.appOf(one.id())))
-                    .forEach(one -> items.add(new Item(orphan(one, answer.agent()), null, one)));
+                    .forEach(one -> items.add(new Item(orphan(one, answer.agent()), null, one, false)));
         }
         items.sort(Comparator.comparing(item -> item.row().id()));
         return new Found(
@@ -269,7 +271,9 @@ record VolumeCatalog(
                 at.engine(),
                 true,
                 backups.lastBackup(at.origin()).orElse(null));
-        return new Item(row, known, stored.orElse(null));
+        boolean absent =
+                !at.lost() && stored.isEmpty() && !at.isHostPath() && answer != null && answer.problem() == null;
+        return new Item(row, known, stored.orElse(null), absent);
     }
 
     private static boolean getsLoaded(VolumeOperations.Known known) {

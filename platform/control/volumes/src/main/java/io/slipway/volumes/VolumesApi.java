@@ -5,6 +5,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
@@ -23,11 +24,11 @@ import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.mesosapi.agent.VolumeCalls;
+import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.operations.VolumeOperations;
-import io.slipway.volumes.backups.DataBackupsApi;
 import io.slipway.volumes.backups.VolumeBackups;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -132,7 +134,9 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private final ComponentContext context;
     private final VolumeCatalog catalog;
     private final Predicate<PathId> consent;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(NotLeadingException.class, RetryResponses::unavailable)
+            .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
     private final Map<String, Transfer> transfers = new LinkedHashMap<>();
 
     /** The id of a volume, and its new full name. */
@@ -162,11 +166,8 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedStage(request)
-                .thenCompose(router::handle)
-                .<HttpResponse>thenApply(response -> response)
-                .exceptionally(DataBackupsApi::failed);
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     private static PathId app(HttpRequest request) {
@@ -296,7 +297,8 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Transfer.Order order = transfer.order();
         String unique = context.ids().hex(4);
         if (!order.kind().equals("create")) {
-            return new TransferRun(order, found, reviewOf(request), context.clock().now(), unique);
+            return new TransferRun(
+                    order, found, reviewOf(request), context.clock().now(), unique);
         }
         if (!groupOf(order.volume()).equals(transfer.app())) {
             throw ApiError.badRequest(order.volume() + " is not in the group " + transfer.app());

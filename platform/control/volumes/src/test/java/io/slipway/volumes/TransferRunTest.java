@@ -33,7 +33,9 @@ class TransferRunTest {
     private static final VolumeLocation OLD = at("old", "a");
     private static final VolumeLocation COPY = at("copy", "b");
     private static final Fleet FLEET = new Fleet(
-            Stream.of("a", "b").map(id -> new Fleet.Member(new AgentId(id), id, Attributes.NONE, Resources.EMPTY, true)).toList(),
+            Stream.of("a", "b")
+                    .map(id -> new Fleet.Member(new AgentId(id), id, Attributes.NONE, Resources.EMPTY, true))
+                    .toList(),
             new Headroom(Map.of(), Map.of()),
             true);
     private static final String UNCHANGED = ". The volume is unchanged";
@@ -51,8 +53,25 @@ class TransferRunTest {
     @Test
     void aMoveDeletesTheOldFolderLast() {
         assertThat(run("move")).isEqualTo(new Effect.End(true, ""));
-        assertThat(trace).containsSubsequence("open write b", "close write", "stop", "isStopped", "open write b", "open read a", "offer write", "close read",
-                "install write", "read write", "close write", "relocate", "isStopped", "exchange", "release", "delete old").doesNotContain("delete copy");
+        assertThat(trace)
+                .containsSubsequence(
+                        "open write b",
+                        "close write",
+                        "stop",
+                        "isStopped",
+                        "open write b",
+                        "open read a",
+                        "offer write",
+                        "close read",
+                        "install write",
+                        "read write",
+                        "close write",
+                        "relocate",
+                        "isStopped",
+                        "exchange",
+                        "release",
+                        "delete old")
+                .doesNotContain("delete copy");
     }
 
     @Test
@@ -75,7 +94,9 @@ class TransferRunTest {
     void aMoveIsDoneAlthoughTheOldFolderStays() {
         answers.put("delete old", "lost");
 
-        assertThat(run("move")).isEqualTo(new Effect.End(true, "the old data may be left on a; 'slipway volume list --orphans' shows it"));
+        assertThat(run("move"))
+                .isEqualTo(new Effect.End(
+                        true, "the old data may be left on a; 'slipway volume list --orphans' shows it"));
     }
 
     @Test
@@ -101,7 +122,17 @@ class TransferRunTest {
     @Test
     void aRestoreStopsTheInstanceOnlyForACompleteArchive() {
         assertThat(run("restore").done()).isTrue();
-        assertThat(trace).containsSubsequence("open write a", "share", "read write", "stop", "isStopped", "install write", "close write", "release").doesNotContain("exchange");
+        assertThat(trace)
+                .containsSubsequence(
+                        "open write a",
+                        "share",
+                        "read write",
+                        "stop",
+                        "isStopped",
+                        "install write",
+                        "close write",
+                        "release")
+                .doesNotContain("exchange");
 
         answers.put("read write", "it is damaged");
         assertThat(run("restore").message()).isEqualTo("it is damaged" + UNCHANGED);
@@ -120,8 +151,21 @@ class TransferRunTest {
     void aLostVolumeIsRestoredFromABackupOnAnotherNode() {
         volume = OLD.asLost();
 
-        assertThat(run(core(new Transfer.Order("restore", "old", null, null, null, null, null, null, new Transfer.FromBackup("/db", "old", 3)))).done()).isTrue();
-        assertThat(trace).containsSubsequence("findbackup", "open restore b", "install restore", "exchange", "release").doesNotContain("share", "delete old");
+        assertThat(run(core(new Transfer.Order(
+                                "restore",
+                                "old",
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                new Transfer.FromBackup("/db", "old", 3))))
+                        .done())
+                .isTrue();
+        assertThat(trace)
+                .containsSubsequence("findbackup", "open restore b", "install restore", "exchange", "release")
+                .doesNotContain("share", "delete old");
     }
 
     @Test
@@ -135,7 +179,8 @@ class TransferRunTest {
     @Test
     void aBackupChecksThatTheInstanceHasStayedStopped() {
         assertThat(run("backup")).isEqualTo(new Effect.End(true, ""));
-        assertThat(trace).containsSubsequence("stop", "isStopped", "open read a", "share", "isStopped", "close read", "release");
+        assertThat(trace)
+                .containsSubsequence("stop", "isStopped", "open read a", "share", "isStopped", "close read", "release");
     }
 
     @Test
@@ -143,7 +188,8 @@ class TransferRunTest {
         answers.put("watch", new Effect.Client(false, Duration.ZERO, 1, null));
 
         assertThat(run(core(new Transfer.Order("backup", "old", null, true, null, null, null, null, null))))
-                .isEqualTo(new Effect.End(true, "files changed while they were read, so the archive may be inconsistent"));
+                .isEqualTo(
+                        new Effect.End(true, "files changed while they were read, so the archive may be inconsistent"));
         assertThat(trace).doesNotContain("stop");
     }
 
@@ -182,29 +228,40 @@ class TransferRunTest {
     void aNewVolumeGetsItsNameWhenItsContentIsComplete() {
         Transfer.Order upload = new Transfer.Order("create", "/db/files", null, null, null, "b", null, true, null);
 
-        assertThat(run(new Creation(upload, APP, "marathon", List.of(), "1234abcd")).done()).isTrue();
-        assertThat(trace).containsSubsequence("requireFree", "open write b", "share", "install write", "close write", "create");
+        assertThat(run(new Creation(upload, APP, "marathon", List.of(), "1234abcd"))
+                        .done())
+                .isTrue();
+        assertThat(trace)
+                .containsSubsequence("requireFree", "open write b", "share", "install write", "close write", "create");
 
         answers.put("install write", "lost");
-        assertThat(run(new Creation(upload, APP, "marathon", List.of(), "1234abcd"))).isEqualTo(new Effect.End(false, "lost"));
+        assertThat(run(new Creation(upload, APP, "marathon", List.of(), "1234abcd")))
+                .isEqualTo(new Effect.End(false, "lost"));
         assertThat(trace).endsWith("close write").doesNotContain("create");
     }
 
     @Test
     void theVolumeOfAnEngineIsCopiedUnlessTheMastersKnowIt() {
-        Transfer.Order order = new Transfer.Order("create", "/db/files", null, null, null, "b", "compose_files", null, null);
+        Transfer.Order order =
+                new Transfer.Order("create", "/db/files", null, null, null, "b", "compose_files", null, null);
 
         answers.put("findinengines", inEngine(null));
-        assertThat(run(new Creation(order, APP, "marathon", List.of(), "1234abcd")).done()).isTrue();
-        assertThat(trace).containsSubsequence("open write b", "open export a", "close export", "install write", "create");
+        assertThat(run(new Creation(order, APP, "marathon", List.of(), "1234abcd"))
+                        .done())
+                .isTrue();
+        assertThat(trace)
+                .containsSubsequence("open write b", "open export a", "close export", "install write", "create");
 
         answers.put("findinengines", inEngine("known"));
-        assertThat(run(new Creation(order, APP, "marathon", List.of(), "1234abcd")).done()).isTrue();
+        assertThat(run(new Creation(order, APP, "marathon", List.of(), "1234abcd"))
+                        .done())
+                .isTrue();
         assertThat(trace).containsExactly("requireFree", "findinengines", "readfleet", "create", "find");
     }
 
     private static EngineSearch.EngineVolumes inEngine(@Nullable String id) {
-        return new EngineSearch.EngineVolumes(List.of(new EngineSearch.EngineVolume("compose_files", "a", "a", List.of(), id)), List.of());
+        return new EngineSearch.EngineVolumes(
+                List.of(new EngineSearch.EngineVolume("compose_files", "a", "a", List.of(), id)), List.of());
     }
 
     private static VolumeLocation at(String id, String agent) {
@@ -217,10 +274,29 @@ class TransferRunTest {
 
     private VolumeCatalog.Found found() {
         VolumeCatalog.Row row = new VolumeCatalog.Row(
-                "old", "/db", 0, "data", "in-use", "", "a", "a", null, null, null, null, "/old", "persistent", List.of(), List.of("/db"), null, true, null);
+                "old",
+                "/db",
+                0,
+                "data",
+                "in-use",
+                "",
+                "a",
+                "a",
+                null,
+                null,
+                null,
+                null,
+                "/old",
+                "persistent",
+                List.of(),
+                List.of("/db"),
+                null,
+                true,
+                null);
         VolumeOperations.Known known = new VolumeOperations.Known(volume, null, null, true, List.of(), List.of());
         VolumeCalls.Stored stored = new VolumeCalls.Stored("old", "/old", null, 0, null, null, unloaded);
-        return new VolumeCatalog.Found("marathon", List.of(new VolumeCatalog.Item(row, known, stored)), List.of());
+        return new VolumeCatalog.Found(
+                "marathon", List.of(new VolumeCatalog.Item(row, known, stored, false)), List.of());
     }
 
     private TransferCore core(Transfer.Order order) {
@@ -236,8 +312,12 @@ class TransferRunTest {
         List<Effect> effects = core.start();
         for (questions = 0; questions < 100; questions++) {
             Effect last = effects.get(effects.size() - 1);
-            assertThat(effects.subList(0, effects.size() - 1)).noneMatch(one -> one instanceof Effect.Question || one instanceof Effect.End);
-            effects.stream().map(TransferRunTest::name).filter(name -> !name.matches("progress|copied|event|end")).forEach(trace::add);
+            assertThat(effects.subList(0, effects.size() - 1))
+                    .noneMatch(one -> one instanceof Effect.Question || one instanceof Effect.End);
+            effects.stream()
+                    .map(TransferRunTest::name)
+                    .filter(name -> !name.matches("progress|copied|event|end"))
+                    .forEach(trace::add);
             if (last instanceof Effect.End end) {
                 return end;
             }
@@ -282,7 +362,8 @@ class TransferRunTest {
         return switch (name(question).replaceFirst(" .*", "")) {
             case "watch" -> new Effect.Client(false, Duration.ZERO, 0, null);
             case "find" -> found();
-            case "findbackup" -> new BackupCalls.Repository(new BackupCalls.Location("/backups", "", "", "", "", ""), "old", "password");
+            case "findbackup" ->
+                new BackupCalls.Repository(new BackupCalls.Location("/backups", "", "", "", "", ""), "old", "password");
             case "readfleet" -> FLEET;
             case "inventory" -> new VolumeOperations.Inventory("marathon", List.of());
             case "together" -> List.of(OLD);

@@ -93,6 +93,7 @@ import io.slipway.topology.discovery.DiscoveryApi;
 import io.slipway.topology.names.NodeDns;
 import io.slipway.topology.network.leader.NetworkApi;
 import io.slipway.ui.UiPages;
+import io.slipway.validation.DefinitionsApi;
 import io.slipway.vips.VipsApi;
 import io.slipway.volumes.VolumesApi;
 import io.slipway.volumes.backups.DataBackupsApi;
@@ -121,6 +122,7 @@ public final class Components {
                     .withoutPrefix(),
             Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
             Wiring.running(AlertsApi.COMPONENT, MonitoringWiring::alerts),
+            Wiring.serving(DefinitionsApi.COMPONENT, context -> DefinitionsApi.handler()),
             Wiring.serving(FoldersApi.COMPONENT, FolderWiring::api),
             Wiring.serving(DiscoveryApi.COMPONENT, MonitoringWiring::discovery),
             Wiring.running(ServiceProxy.COMPONENT, Components::serviceProxy),

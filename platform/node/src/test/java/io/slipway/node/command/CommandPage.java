@@ -81,7 +81,9 @@ final class CommandPage {
 
     /** Each once, whatever other names it has. */
     private static Stream<CommandLine> verbs(CommandLine line) {
-        return line.getSubcommands().values().stream().distinct().filter(verb -> !verb.getCommandSpec().usageMessage().hidden());
+        return line.getSubcommands().values().stream()
+                .distinct()
+                .filter(verb -> !verb.getCommandSpec().usageMessage().hidden());
     }
 
     private static String link(CommandLine line, CommandLine above) {

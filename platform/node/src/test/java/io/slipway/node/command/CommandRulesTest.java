@@ -83,11 +83,18 @@ class CommandRulesTest {
         CommandLine.ParseResult before = parsed(root, "volume " + former + " " + arguments);
         CommandLine.ParseResult now = parsed(root, present + " " + arguments);
 
-        assertThat(before.commandSpec().userObject()).hasSameClassAs(now.commandSpec().userObject());
-        assertThat(before.matchedArgs()).extracting(ArgSpec::stringValues).isEqualTo(now.matchedArgs().stream().map(ArgSpec::stringValues).toList());
+        assertThat(before.commandSpec().userObject())
+                .hasSameClassAs(now.commandSpec().userObject());
+        assertThat(before.matchedArgs())
+                .extracting(ArgSpec::stringValues)
+                .isEqualTo(now.matchedArgs().stream().map(ArgSpec::stringValues).toList());
         assertThat(now.commandSpec().usageMessage().hidden()).isFalse();
-        assertThat(root.getSubcommands().get("volume").getUsageMessage()).contains("\n  move ").doesNotContain("\n  " + former + " ");
-        assertThat(all()).allSatisfy(command -> assertThat(command.usageMessage().footer()).noneMatch(line -> line.contains("slipway volume " + former)));
+        assertThat(root.getSubcommands().get("volume").getUsageMessage())
+                .contains("\n  move ")
+                .doesNotContain("\n  " + former + " ");
+        assertThat(all())
+                .allSatisfy(command -> assertThat(command.usageMessage().footer())
+                        .noneMatch(line -> line.contains("slipway volume " + former)));
     }
 
     private static CommandLine.ParseResult parsed(CommandLine root, String words) {

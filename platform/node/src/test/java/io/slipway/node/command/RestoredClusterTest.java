@@ -151,7 +151,11 @@ class RestoredClusterTest {
 
         await(() -> hosts("web").equals(List.of("127.0.0.3", "localhost")));
         assertThat(get("/slipway/v1/problems?subject=volumes").at("/problems/0").toString())
-                .contains("2 volumes", "volume-lost:/db:data:0", "volume-lost:/db:data:1", "backup volume restore --lost");
+                .contains(
+                        "2 volumes",
+                        "volume-lost:/db:data:0",
+                        "volume-lost:/db:data:1",
+                        "backup volume restore --lost");
     }
 
     private List<String> hosts(String app) {

@@ -3,18 +3,18 @@ package io.slipway.node.definitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.cli.app.Definition;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.translation.Kind;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.PodJson;
 import io.slipway.marathonapi.PodSpecs;
-import io.slipway.node.command.MasterRules;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.testing.SourceTree;
+import io.slipway.validation.MasterRules;
 import io.slipway.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +55,7 @@ final class Samples {
         JsonNode tree = AppRequests.parse(definition.toString().getBytes(StandardCharsets.UTF_8));
         try {
             if (kind == Kind.JOB) {
-                return new MasterRules().storedJob(definition);
+                return MasterRules.storedJob(definition);
             }
             JsonNode written = kind == Kind.POD
                     ? PodJson.write(PodSpecs.read(tree, null).pod())

@@ -1,8 +1,8 @@
 package io.slipway.node.definitions;
 
-import io.slipway.cli.definition.Declarations;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.translation.Declarations;
+import io.slipway.definitions.translation.Kind;
 import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.marathonapi.catalogue.Shape;
 import java.util.LinkedHashMap;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.cli.Cli;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
-import io.slipway.cli.definition.Misspellings;
-import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.translation.Kind;
+import io.slipway.definitions.translation.Misspellings;
+import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.testing.Checkout;
 import java.io.IOException;

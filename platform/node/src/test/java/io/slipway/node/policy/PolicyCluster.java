@@ -13,6 +13,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.http.LoopbackTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.json.Json;
@@ -38,7 +39,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,8 +53,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A complete master on a port of its own, with a {@link RecordingAgent}. In JSON, ' stands for ". */
-final class PolicyCluster implements Node {
-    static final String ADMIN = "admin";
+public final class PolicyCluster implements Node {
+    public static final String ADMIN = "admin";
     private static final String PASSWORD = "a password for tests";
     private static final String HOST = "127.0.0.1";
     private static final String DISTRIBUTION = "slipway.dist";
@@ -112,7 +115,7 @@ final class PolicyCluster implements Node {
     }
 
     /** @param folder has the home, and the packages in {@code universe} */
-    static PolicyCluster start(Path folder, boolean logins) throws IOException {
+    public static PolicyCluster start(Path folder, boolean logins) throws IOException {
         Files.createDirectories(folder.resolve("universe"));
         String before = System.setProperty(DISTRIBUTION, folder.toString());
         try {
@@ -144,13 +147,13 @@ final class PolicyCluster implements Node {
         return token.path("id").asText();
     }
 
-    void addDeveloper(String user, String path) {
+    public void addDeveloper(String user, String path) {
         ok(ADMIN, "PUT", "/acs/api/v1/users/" + user, "{'password':'" + PASSWORD + "'}");
         ok(ADMIN, "PUT", "/acs/api/v1/users/" + user + "/grants", "{'role':'developer','path':'" + path + "'}");
         assertThat(logIn(user)).isTrue();
     }
 
-    HttpTransport as(String user) {
+    public HttpTransport as(String user) {
         return as(user, network);
     }
 
@@ -158,12 +161,12 @@ final class PolicyCluster implements Node {
         return tokens.containsKey(user) ? new AuthorizedTransport(door, "token=" + tokens.get(user)) : door;
     }
 
-    HttpResponse.Full send(String user, String method, String path, String body) {
+    public HttpResponse.Full send(String user, String method, String path, String body) {
         return as(user).send(HttpRequest.json(method, path, body.replace('\'', '"')))
                 .join();
     }
 
-    String ok(String user, String method, String path, String body) {
+    public String ok(String user, String method, String path, String body) {
         HttpResponse.Full answer = send(user, method, path, body);
         assertThat(answer.status()).as(answer.text()).isLessThan(300);
         return answer.text();
@@ -189,8 +192,13 @@ final class PolicyCluster implements Node {
     /** @param line begins with {@code slipway} */
     Output cli(String user, String line) {
         StringWriter text = new StringWriter();
+        return new Output(cli(user, line, text, text), text.toString());
+    }
+
+    /** The same with separate streams. Returns the exit code. */
+    public int cli(String user, String line, Writer out, Writer err) {
         Context context = new Context(
-                new Terminal(new PrintWriter(text), new PrintWriter(text), false, 120),
+                new Terminal(new PrintWriter(out), new PrintWriter(err), false, 120),
                 InputStream.nullInputStream(),
                 Map.of(
                         "SLIPWAY_URL",
@@ -201,9 +209,24 @@ final class PolicyCluster implements Node {
                         folder.resolve("config").toString()),
                 Clock.system(),
                 Pause::unlessInterrupted,
-                (uri, tls) -> network);
-        int exitCode = Cli.run(context, line.substring("slipway ".length()).split(" "), List::of);
-        return new Output(exitCode, text.toString());
+                (uri, tls) -> line.matches("slipway (deploy|apply|\\w+ rollback) .*") ? unsettled(network) : network);
+        return Cli.run(context, line.substring("slipway ".length()).split(" "), List::of);
+    }
+
+    /** Its releases do not wait to see whether a task keeps running, because those of this agent always do. */
+    public static HttpTransport unsettled(HttpTransport door) {
+        return new LoopbackTransport(request -> door.send(
+                request.path().startsWith("/slipway/v1/releases")
+                        ? new HttpRequest(
+                                request.method(),
+                                request.path(),
+                                request.query(),
+                                request.headers(),
+                                request.text()
+                                        .replace("\"minRunningSeconds\":5", "\"minRunningSeconds\":0")
+                                        .getBytes(StandardCharsets.UTF_8),
+                                request.remoteAddress())
+                        : request));
     }
 
     String admin(String line) {

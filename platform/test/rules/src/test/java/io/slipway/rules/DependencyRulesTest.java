@@ -73,7 +73,12 @@ class DependencyRulesTest {
             may("jobs", "placement framework replication http runtime resources json mesosapi marathonapi"),
             may("allocator", "resources"),
             may("master", "mesoswire allocator replication http runtime resources " + API),
-            may("scheduler", "endpoints placement framework replication http runtime resources " + API),
+            may("definitions", "client marathonapi yaml runtime"),
+            may("validation", "definitions client scheduler jobs marathonapi http json runtime"),
+            may("deploy", "definitions validation client compose backups marathonapi yaml http runtime"),
+            may(
+                    "scheduler",
+                    "definitions client endpoints placement framework replication http runtime resources " + API),
             may("agent", "mesoswire artifacts http runtime resources " + API),
             may("packages", "artifacts replication http runtime resources " + API),
             may("access", "events mesoswire replication http runtime resources " + API),
@@ -83,7 +88,7 @@ class DependencyRulesTest {
             may("services", "endpoints membership replication http runtime " + API),
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
             may("overview", "master scheduler jobs placement events replication http runtime resources " + API),
-            may("volumes", "access master scheduler placement replication http runtime resources " + API),
+            may("volumes", "access allocator master scheduler placement replication http runtime resources " + API),
             may(
                     "topology",
                     "dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),
@@ -116,14 +121,17 @@ class DependencyRulesTest {
             may("pipeline.batch", "pipeline.timeseries runtime"),
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http"),
-            may("installer", "cli client backups certificates settings http json runtime"),
-            may("cli", "compose yaml client backups packages artifacts http runtime resources " + API),
+            may("installer", "cli deploy definitions client backups certificates settings http json runtime"),
+            may(
+                    "cli",
+                    "deploy definitions validation compose yaml client backups packages artifacts http runtime resources "
+                            + API),
             may(
                     "node",
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
                             + " autoscale overview topology output probes frontdoor ui membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
-                            + " problems alerts folders history backups volumes resources "
+                            + " validation problems alerts folders history backups volumes resources "
                             + API)));
 
     /** Packages that hold decisions only: no sockets, files, threads or clocks. */
@@ -131,6 +139,7 @@ class DependencyRulesTest {
             "io.slipway.agent.lending..",
             "io.slipway.folders.ledger..",
             "io.slipway.json..",
+            "io.slipway.definitions.translation..",
             "io.slipway.resources..",
             "io.slipway.allocator..",
             "io.slipway.runtime.collections..",
@@ -326,6 +335,23 @@ class DependencyRulesTest {
                 .check(classes);
     }
 
+    /** Only {@code Caller.ofProcess} knows the environment of the process. */
+    @Test
+    void theLibraryForDeploymentsReportsOnlyEvents() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.slipway.deploy..", "io.slipway.definitions..")
+                .and()
+                .haveNameNotMatching(".*\\.Caller")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "the process",
+                        access -> access.getTarget()
+                                .getFullName()
+                                .matches("java.lang.System.(in|out|err|console|getenv|exit)\\b.*")))
+                .check(classes);
+    }
+
     @Test
     void theSchedulerDoesNotDependOnItsRoutes() {
         Predicate<String> routes = in("io.slipway.scheduler.http..");
@@ -405,7 +431,7 @@ class DependencyRulesTest {
         onlyIn("com.nimbusds..", "io.slipway.access.tokens..", "io.slipway.access.sso..");
         onlyIn("at.favre.lib..", "io.slipway.access.passwords..", "io.slipway.universe.registry..");
         onlyIn("org.shredzone..", "io.slipway.universe.edge..");
-        onlyIn("com.github.difflib..", "io.slipway.cli.deploy..");
+        onlyIn("com.github.difflib..", "io.slipway.definitions.comparison..");
         onlyIn("software.amazon..", "io.slipway.http.s3..");
         onlyIn("com.google.crypto..", "io.slipway.backups.file..");
         onlyIn(

@@ -24,17 +24,13 @@ class WordingTest {
 
     /** They read what the JDK, the system, libraries and other programs say, files of users, or fixed texts of Mesos and Marathon. */
     private static final String OF_OTHERS = """
-            AppRules Archives ArtifactException Bucket CassandraAccess Catalogue Certificate Connection ConnectorCall Devices
+            AppRules Archives ArtifactException Bucket CassandraAccess Catalogue Certificate ComposeDeployment Connection ConnectorCall Definition Devices
             DiskFull EtcdServer FailoverTransport FastFailover HostSteps HttpServer Images InfluxApi JsonRows LogContract
             MavenRepositories NetworkTransport NftPath OneShots OtlpReceiver Probe QueueReason RegistryProblems Restic
             ResticShell SecretCertificates Sops Switchover Upgrade UrlTransport""";
 
-    /** They choose which lines of a log to show. */
-    private static final String OF_LOGS = "FailureReason LaterBuild";
-
-    /** They still read Slipway's own sentences. Add none. */
-    private static final String OF_SLIPWAY = """
-            BuildWait ComposeDeployment ErrorMessages FileCheck OneFile ServiceProgress Source VolumeCatalog WorkloadKind""";
+    /** They choose which lines of a log, or which part of a line of progress, to show. */
+    private static final String OF_LOGS = "FailureReason LaterBuild ServiceProgress";
 
     @Test
     void onlyFixedWordingReadsOurOwnSentences() throws IOException {
@@ -50,7 +46,7 @@ class WordingTest {
 
         assertThat(readers)
                 .as("the classes that search in sentences; use a code of io.slipway.runtime.codes instead")
-                .containsExactlyInAnyOrder(String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS, OF_SLIPWAY)
-                        .split("\\s+", -1));
+                .containsExactlyInAnyOrder(
+                        String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS).split("\\s+", -1));
     }
 }

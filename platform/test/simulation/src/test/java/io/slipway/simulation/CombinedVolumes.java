@@ -207,7 +207,8 @@ final class CombinedVolumes {
 
     private void startJob() {
         cluster.leader().ifPresent(leader -> {
-            var unused = new JobsApi(leader.jobs(), new Metrics(), "", "").handle(HttpRequest.json("POST", "/v1/jobs/shop.sweep/runs", "{}"));
+            var unused = new JobsApi(leader.jobs(), new Metrics(), "", "")
+                    .handle(HttpRequest.json("POST", "/v1/jobs/shop.sweep/runs", "{}"));
         });
     }
 

@@ -64,11 +64,15 @@ class CombinedVolumesTest {
         agent.connections().partition(true);
         cluster.world.pass(Duration.ofMinutes(3));
         assertThat(volumes.move(files)).isFalse();
-        assertThat(cluster.ask(leader -> leader.scheduler().volumes(all -> all.stop(all.holdFor(files, "it is moved"))))).isEmpty();
+        assertThat(cluster.ask(
+                        leader -> leader.scheduler().volumes(all -> all.stop(all.holdFor(files, "it is moved")))))
+                .isEmpty();
 
         agent.connections().partition(false);
         cluster.world.pass(Duration.ofMinutes(3));
-        assertThat(new TransferClient(cluster, volumes.disks(), () -> cluster.world.pass(Duration.ofSeconds(1))).run("move", files, "").state())
+        assertThat(new TransferClient(cluster, volumes.disks(), () -> cluster.world.pass(Duration.ofSeconds(1)))
+                        .run("move", files, "")
+                        .state())
                 .isEqualTo("done");
     }
 }

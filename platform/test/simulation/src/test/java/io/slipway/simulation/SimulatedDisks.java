@@ -99,7 +99,9 @@ final class SimulatedDisks {
 
     /** A task reads its named volumes, and writes to them. */
     void write(SimulatedAgent agent, TaskInfo task) {
-        for (ContainerInfo.Mount mount : task.namedVolumes().isEmpty() ? List.<ContainerInfo.Mount>of() : task.container().mounts()) {
+        for (ContainerInfo.Mount mount : task.namedVolumes().isEmpty()
+                ? List.<ContainerInfo.Mount>of()
+                : task.container().mounts()) {
             String path = mount.containerPath();
             Place place = new Place(agent.id(), ((ContainerInfo.Source.Named) mount.source()).id());
             pathsOfIds.put(place.id(), path);
@@ -125,7 +127,9 @@ final class SimulatedDisks {
     /** The open sessions, and the folders that no task uses. */
     List<String> leftovers() {
         return Stream.concat(
-                        sessions.values().stream().filter(this::isOpen).map(session -> "a session for " + session.place),
+                        sessions.values().stream()
+                                .filter(this::isOpen)
+                                .map(session -> "a session for " + session.place),
                         folders.keySet().stream().filter(this::isUnused).map(Place::toString))
                 .toList();
     }
@@ -167,7 +171,9 @@ final class SimulatedDisks {
     private HttpResponse answer(SimulatedAgent agent, HttpRequest request) {
         String last = request.path().replaceFirst(".*/", "");
         if (request.path().startsWith("/exec/")) {
-            return session(last).map(session -> use(last, session, request)).orElse(HttpResponse.message(404, "the command is gone"));
+            return session(last)
+                    .map(session -> use(last, session, request))
+                    .orElse(HttpResponse.message(404, "the command is gone"));
         }
         JsonNode call = Json.parse(request.body());
         String id = call.path("id").asText();
@@ -177,8 +183,13 @@ final class SimulatedDisks {
         }
         return switch (last) {
             case "list" -> json(list(agent));
-            case "read", "write" -> json(open(new Session(agent, id, last.equals("write"), world.time().now())));
-            case "install" -> session(id).map(session -> install(id, session)).orElse(HttpResponse.message(409, "the archive is gone"));
+            case "read", "write" ->
+                json(open(new Session(
+                        agent, id, last.equals("write"), world.time().now())));
+            case "install" ->
+                session(id)
+                        .map(session -> install(id, session))
+                        .orElse(HttpResponse.message(409, "the archive is gone"));
             case "delete" -> delete(place, request);
             default -> throw new AssertionError("the simulation lacks " + request.path());
         };
@@ -199,7 +210,8 @@ final class SimulatedDisks {
     private VolumeCalls.Listing list(SimulatedAgent agent) {
         return new VolumeCalls.Listing(folders.keySet().stream()
                 .filter(place -> place.agent().equals(agent.id()))
-                .map(place -> new VolumeCalls.Stored(place.id(), "/volumes/" + place.id(), null, 0, null, null, List.of()))
+                .map(place ->
+                        new VolumeCalls.Stored(place.id(), "/volumes/" + place.id(), null, 0, null, null, List.of()))
                 .toList());
     }
 
@@ -225,7 +237,11 @@ final class SimulatedDisks {
     private HttpResponse use(String id, Session session, HttpRequest request) {
         session.used = world.time().now();
         if (request.method().equals("GET")) {
-            return HttpResponse.json(200, Json.bytes(output(session, Integer.parseInt(request.query().first("from").orElseThrow()))));
+            return HttpResponse.json(
+                    200,
+                    Json.bytes(output(
+                            session,
+                            Integer.parseInt(request.query().first("from").orElseThrow()))));
         } else if (request.method().equals("DELETE")) {
             sessions.remove(id);
         } else if (world.faults().chance(0.1)) {
@@ -233,7 +249,8 @@ final class SimulatedDisks {
         } else if (!session.complete) {
             session.archive += request.text();
             session.complete = request.body().length == 0;
-            session.problem = session.complete && !session.archive.matches("\\S+ \\d+ end") ? "cannot unpack the archive" : "";
+            session.problem =
+                    session.complete && !session.archive.matches("\\S+ \\d+ end") ? "cannot unpack the archive" : "";
         }
         return HttpResponse.empty(204);
     }
@@ -246,7 +263,10 @@ final class SimulatedDisks {
         json.putArray("output")
                 .addObject()
                 .put("stream", "stdout")
-                .put("data", Base64.getEncoder().encodeToString(all.substring(from, next).getBytes(UTF_8)));
+                .put(
+                        "data",
+                        Base64.getEncoder()
+                                .encodeToString(all.substring(from, next).getBytes(UTF_8)));
         if (!session.problem.isEmpty()) {
             return json.put("problem", session.problem);
         }
@@ -255,7 +275,9 @@ final class SimulatedDisks {
 
     /** As on a real agent, it takes effect after the answer, unless the session has ended by then. */
     private HttpResponse install(String id, Session session) {
-        assertThat(session.complete).as("the archive is complete before it is installed").isTrue();
+        assertThat(session.complete)
+                .as("the archive is complete before it is installed")
+                .isTrue();
         after(world.faults().between(0, 50), () -> session(id).ifPresent(this::replace));
         return json(new VolumeCalls.Session(id));
     }
@@ -278,7 +300,8 @@ final class SimulatedDisks {
         Data data = folders.remove(place);
         boolean copyLeft = folders.entrySet().stream()
                 .anyMatch(one -> one.getValue().equals(data)
-                        && world.agents().stream().anyMatch(agent -> one.getKey().agent().equals(agent.id())));
+                        && world.agents().stream()
+                                .anyMatch(agent -> one.getKey().agent().equals(agent.id())));
         assertThat(copyLeft || data.write() != lastWrites.getOrDefault(data.path(), 0))
                 .withFailMessage("the only complete copy of %s is deleted: %s", data, place)
                 .isTrue();

@@ -57,8 +57,16 @@ final class TransferClient {
     private VolumesApi api(Parts parts) {
         SimulatedLoop still = new SimulatedTime().newLoop("backups");
         VolumeBackups none = new VolumeBackups(
-                new ComponentContext(still, cluster.world.ids(), new Metrics()), new MemoryLog(new MemoryDisk(), still, () -> Duration.ZERO));
-        return new VolumesApi(parts.context(), parts.scheduler(), parts.node().master(), disks::route, none, app -> false, parts.context().loop());
+                new ComponentContext(still, cluster.world.ids(), new Metrics()),
+                new MemoryLog(new MemoryDisk(), still, () -> Duration.ZERO));
+        return new VolumesApi(
+                parts.context(),
+                parts.scheduler(),
+                parts.node().master(),
+                disks::route,
+                none,
+                app -> false,
+                parts.context().loop());
     }
 
     /** @param upload the archive for a restore */
@@ -70,7 +78,8 @@ final class TransferClient {
         serial++;
         silent = false;
         Instant end = cluster.world.time().now().plus(LIMIT);
-        String order = "{\"kind\":\"%s\",\"volume\":\"%s\",\"agentId\":\"%s\"}".formatted(kind, volume.persistenceId(), volume.agentId());
+        String order = "{\"kind\":\"%s\",\"volume\":\"%s\",\"agentId\":\"%s\"}"
+                .formatted(kind, volume.persistenceId(), volume.agentId());
         Optional<HttpResponse.Full> response = await(send("PUT", query, order));
         String downloaded = "";
         boolean served = false;
@@ -81,7 +90,9 @@ final class TransferClient {
                 cluster.note("the " + kind + " of " + volume.title() + ": " + status);
                 return new Outcome(state, status.path("message").asText(), downloaded);
             }
-            assertThat(cluster.world.time().now()).withFailMessage("this transfer does not end: %s", status).isBefore(end);
+            assertThat(cluster.world.time().now())
+                    .withFailMessage("this transfer does not end: %s", status)
+                    .isBefore(end);
             if (state.equals("open") && !served) {
                 served = true;
                 downloaded = kind.equals("backup") ? download() : upload(upload);
@@ -108,7 +119,9 @@ final class TransferClient {
             output = await(send("GET", "/data" + query + "&from=" + output.get("next"), ""))
                     .map(response -> Json.parse(response.body()))
                     .orElse(Json.object());
-            output.path("output").forEach(piece -> archive.append(new String(Base64.getDecoder().decode(piece.path("data").asText()), UTF_8)));
+            output.path("output")
+                    .forEach(piece -> archive.append(new String(
+                            Base64.getDecoder().decode(piece.path("data").asText()), UTF_8)));
         }
         return archive.toString();
     }
@@ -123,7 +136,9 @@ final class TransferClient {
     private boolean offer(int at, String piece) {
         int status = 429;
         while (!silent && status == 429) {
-            status = await(send("POST", "/data" + query + "&at=" + at, piece)).map(HttpResponse.Full::status).orElse(503);
+            status = await(send("POST", "/data" + query + "&at=" + at, piece))
+                    .map(HttpResponse.Full::status)
+                    .orElse(503);
         }
         return status == 204;
     }
@@ -139,7 +154,9 @@ final class TransferClient {
         SimulatedLoop process = (SimulatedLoop) master.context().loop();
         Instant end = cluster.world.time().now().plus(LIMIT);
         while (!response.isDone() && !process.isCrashed()) {
-            assertThat(cluster.world.time().now()).withFailMessage("a request about a transfer gets no answer").isBefore(end);
+            assertThat(cluster.world.time().now())
+                    .withFailMessage("a request about a transfer gets no answer")
+                    .isBefore(end);
             cluster.world.step();
         }
         return process.isCrashed() ? Optional.empty() : Optional.of(response.join());

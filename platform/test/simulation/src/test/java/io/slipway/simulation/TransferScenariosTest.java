@@ -58,8 +58,17 @@ class TransferScenariosTest {
                 }
             }
         }
-        assertThat(scenario.seen).contains("move done", "move unchanged", "move uncertain", "move unknown",
-                "restore done", "restore unchanged", "restore uncertain", "backup done", "backup unchanged");
+        assertThat(scenario.seen)
+                .contains(
+                        "move done",
+                        "move unchanged",
+                        "move uncertain",
+                        "move unknown",
+                        "restore done",
+                        "restore unchanged",
+                        "restore uncertain",
+                        "backup done",
+                        "backup unchanged");
     }
 
     @Test
@@ -75,7 +84,8 @@ class TransferScenariosTest {
         Scenario scenario = new Scenario(1);
         scenario.disks.bug = Bug.NEVER_ENDS_INSTALLING;
 
-        assertThatThrownBy(() -> scenario.run("move", Fault.NONE, 1)).hasMessageContaining("this transfer does not end");
+        assertThatThrownBy(() -> scenario.run("move", Fault.NONE, 1))
+                .hasMessageContaining("this transfer does not end");
     }
 
     /** An app with two volumes, which move together. */
@@ -104,7 +114,9 @@ class TransferScenariosTest {
 
         private void pass() {
             world.pass(Duration.ofMillis(200));
-            cluster.processes().forEach(process -> disks.write(process.agent(), process.task().info()));
+            cluster.processes()
+                    .forEach(process ->
+                            disks.write(process.agent(), process.task().info()));
         }
 
         /** Returns whether the transfer has made so many requests. */
@@ -121,7 +133,10 @@ class TransferScenariosTest {
                 settle();
                 check(kind, fault, outcome, before, restored);
             } catch (AssertionError e) {
-                throw new AssertionError(kind + " with " + fault + " after request " + afterRequest + ": " + e.getMessage() + "\n" + cluster.story, e);
+                throw new AssertionError(
+                        kind + " with " + fault + " after request " + afterRequest + ": " + e.getMessage() + "\n"
+                                + cluster.story,
+                        e);
             }
             return requests >= afterRequest;
         }
@@ -129,10 +144,15 @@ class TransferScenariosTest {
         private void check(String kind, Fault fault, Outcome outcome, VolumeLocation before, Data restored) {
             VolumeLocation after = volume();
             boolean moved = !after.agentId().equals(before.agentId());
-            boolean replaced = disks.expected(after.persistenceId()).orElseThrow().write() >= restored.write();
-            String said = !outcome.state().equals("failed") ? outcome.state() : outcome.message().endsWith("is unchanged") ? "unchanged" : "uncertain";
+            boolean replaced =
+                    disks.expected(after.persistenceId()).orElseThrow().write() >= restored.write();
+            String said = !outcome.state().equals("failed")
+                    ? outcome.state()
+                    : outcome.message().endsWith("is unchanged") ? "unchanged" : "uncertain";
             seen.add(kind + " " + said);
-            assertThat(fault != Fault.NONE || outcome.isDone()).as("done without a fault").isTrue();
+            assertThat(fault != Fault.NONE || outcome.isDone())
+                    .as("done without a fault")
+                    .isTrue();
             if (outcome.isDone()) {
                 assertThat(moved).as("moved").isEqualTo(kind.equals("move"));
                 assertThat(replaced).as("restored").isEqualTo(kind.equals("restore"));
@@ -159,7 +179,10 @@ class TransferScenariosTest {
                 case CLIENT_GONE -> client.fallSilent();
                 case AGENT_RESTARTS -> outage(agent::crash, agent::start);
                 case POWER_FAILS -> outage(agent::losePower, agent::start);
-                case AGENT_CUT_OFF -> outage(() -> agent.connections().partition(true), () -> agent.connections().partition(false));
+                case AGENT_CUT_OFF ->
+                    outage(
+                            () -> agent.connections().partition(true),
+                            () -> agent.connections().partition(false));
                 case LEADER_CRASHES -> outage(leader::crash, leader::start);
                 case LEADER_DEAF -> outage(() -> world.masters().cut(leader, true, false), world.masters()::repair);
             }
@@ -179,17 +202,27 @@ class TransferScenariosTest {
         private void settle() {
             await("the outage ends", () -> outages == 0);
             await("all agents are back", () -> world.agents().stream().allMatch(SimulatedAgent::isRegistered));
-            await("a leader knows that the app runs", () -> cluster.ask(leader -> leader.node().master().fleet())
-                            .filter(fleet -> fleet.agents().size() == world.agents().size())
-                            .isPresent()
-                    && cluster.leader().stream()
-                            .flatMap(leader -> leader.node().apps().tasks(APP).stream())
-                            .anyMatch(task -> task.state().equals("TASK_RUNNING")
-                                    && cluster.processes().stream().anyMatch(process -> process.id().equals(task.id()) && process.task().serves())));
+            await(
+                    "a leader knows that the app runs",
+                    () -> cluster.ask(leader -> leader.node().master().fleet())
+                                    .filter(fleet -> fleet.agents().size()
+                                            == world.agents().size())
+                                    .isPresent()
+                            && cluster.leader().stream()
+                                    .flatMap(leader -> leader.node().apps().tasks(APP).stream())
+                                    .anyMatch(task -> task.state().equals("TASK_RUNNING")
+                                            && cluster.processes().stream()
+                                                    .anyMatch(process -> process.id()
+                                                                    .equals(task.id())
+                                                            && process.task().serves())));
         }
 
         private VolumeLocation volume() {
-            return world.masters().reliably(leader -> cluster.parts(leader).scheduler().volumes(VolumeOperations::inventory)).volumes().stream()
+            return world
+                    .masters()
+                    .reliably(leader -> cluster.parts(leader).scheduler().volumes(VolumeOperations::inventory))
+                    .volumes()
+                    .stream()
                     .map(VolumeOperations.Known::location)
                     .filter(one -> one.names().contains("/shop/data"))
                     .findFirst()

@@ -37,9 +37,8 @@ record Flow(Attributes entry) {
     /** Where that has led. */
     Forward way() {
         Attributes tuple = entry.get(REPLY);
-        return new Forward(
-                asked(), Cidr.text(tuple.get(ADDRESSES).get(1).number()), (int)
-                        tuple.get(PORTS).get(2).number());
+        return new Forward(asked(), Cidr.text(tuple.get(ADDRESSES).get(1).number()), (int)
+                tuple.get(PORTS).get(2).number());
     }
 
     boolean isEstablished() {

@@ -128,7 +128,8 @@ record GatewayDns(SocketAddress cluster, InetSocketAddress upstream, Supplier<Ga
                 .put(query, HEADER, end - HEADER);
         if (answers) {
             response.putShort((short) (0xc000 | HEADER)).putInt(ADDRESS_RECORD).putInt(1); // the same name, for 1 s
-            response.putShort((short) Integer.BYTES).putInt((int) Cidr.of(address).first());
+            response.putShort((short) Integer.BYTES)
+                    .putInt((int) Cidr.of(address).first());
         }
         return response.array();
     }

@@ -14,7 +14,9 @@ class CidrTest {
 
     @Test
     void wrongFormsAreRefused() {
-        for (String text : new String[] {"", "10.0.0", "10.0.0.256", "010.0.0.1", "10.0.0.0/33", "10.0.0.0/08", "10.0.0.0/", "::1"}) {
+        for (String text :
+                new String[] {"", "10.0.0", "10.0.0.256", "010.0.0.1", "10.0.0.0/33", "10.0.0.0/08", "10.0.0.0/", "::1"
+                }) {
             assertThat(Cidr.read(text)).as(text).isEmpty();
         }
     }

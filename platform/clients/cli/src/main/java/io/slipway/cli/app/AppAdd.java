@@ -1,8 +1,11 @@
 package io.slipway.cli.app;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.translation.Kind;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.GroupMembers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

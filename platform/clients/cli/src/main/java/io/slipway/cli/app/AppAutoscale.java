@@ -7,6 +7,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.util.List;

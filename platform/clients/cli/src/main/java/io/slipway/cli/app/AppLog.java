@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.Logs;
+import io.slipway.deploy.watch.Apps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

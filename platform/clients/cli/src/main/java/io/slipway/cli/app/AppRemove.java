@@ -4,6 +4,7 @@ import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Change;
 import io.slipway.client.ClientException;
+import io.slipway.deploy.watch.Apps;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

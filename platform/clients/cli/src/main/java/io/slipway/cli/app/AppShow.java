@@ -4,6 +4,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Set;

@@ -2,12 +2,16 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.UiLinks;
 import io.slipway.client.App;
 import io.slipway.client.Overview;
 import io.slipway.client.QueueEntry;
+import io.slipway.client.Wait;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.UiLinks;
+import io.slipway.deploy.watch.WaitReasons;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -37,9 +41,9 @@ public final class AppStatus extends ApiCommand {
     }
 
     private Json report(App app) {
-        List<String> reasons =
-                client().queue().find(app.id()).map(WaitReasons::of).orElse(List.of());
-        int waiting = client().queue().find(app.id()).map(QueueEntry::count).orElse(0);
+        Optional<QueueEntry> queued = client().queue().find(app.id());
+        List<String> reasons = queued.map(WaitReasons::of).orElse(List.of());
+        int waiting = queued.map(QueueEntry::count).orElse(0);
         return Json.object()
                 .with("id", app.id())
                 .with(
@@ -56,6 +60,12 @@ public final class AppStatus extends ApiCommand {
                 .with("staged", app.staged())
                 .with("waiting", waiting)
                 .with("reasons", Json.texts(reasons))
+                .with(
+                        "waitReasons",
+                        Json.array(queued.stream()
+                                .flatMap(entry -> entry.waitReasons().stream())
+                                .map(Wait::json)
+                                .toList()))
                 .with("tasks", app.json().get("tasks"))
                 .with("lastTaskFailure", app.json().get("lastTaskFailure"))
                 .with("deployments", Json.texts(app.deployments()));

@@ -2,10 +2,11 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.translation.Kind;
 import java.io.File;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Rollout;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -5,6 +5,7 @@ import io.slipway.client.Change;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.TaskFailure;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.definitions.file.Definition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

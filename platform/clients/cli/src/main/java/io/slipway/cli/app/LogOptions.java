@@ -2,7 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
+import io.slipway.deploy.watch.Poller;
 import picocli.CommandLine.Option;
 
 /** Options for showing and following a log. */

@@ -2,11 +2,11 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.Logs;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Poller;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

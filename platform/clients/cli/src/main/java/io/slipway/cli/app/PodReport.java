@@ -6,7 +6,7 @@ import io.slipway.client.Pod;
 import io.slipway.client.PodInstance;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
-import io.slipway.runtime.text.EscapedText;
+import io.slipway.deploy.watch.Obstacles;
 import io.slipway.runtime.text.Format;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,31 +38,8 @@ public final class PodReport {
                 .anyMatch(instance -> !instance.containers().isEmpty())) {
             lines.addAll(table.lines());
         }
-        lines.addAll(obstacles(client, pod));
+        lines.addAll(Obstacles.ofPod(client, pod));
         return lines;
-    }
-
-    /** What keeps it from running, the most telling first; nothing if all instances run. */
-    public static List<String> obstacles(SlipwayClient client, Pod pod) {
-        List<String> lines = new ArrayList<>(pod.behind());
-        if (pod.running() >= pod.wanted()) {
-            return lines;
-        }
-        for (PodInstance instance : pod.instanceList()) {
-            for (Json container : instance.containers()) {
-                String message = container.get("message").text("");
-                if (!message.isEmpty() && !instance.status().equals("STABLE")) {
-                    lines.add(container.get("name").text("") + ": " + message);
-                }
-            }
-        }
-        pod.lastFailure()
-                .ifPresent(failure -> lines.add((failure.preempted() ? "" : "the last failure: ") + failure.message()));
-        client.queue()
-                .find(pod.id())
-                .filter(entry -> entry.count() > 0)
-                .ifPresent(entry -> WaitReasons.of(entry).forEach(reason -> lines.add("waiting: " + reason)));
-        return lines.stream().distinct().map(EscapedText::line).toList();
     }
 
     private static State state(Json container) {
@@ -70,7 +47,7 @@ public final class PodReport {
                 .filter(condition -> condition.get("name").text("").equals("healthy"))
                 .map(condition -> condition.get("value").text("").equals("true"))
                 .findFirst();
-        String state = States.ofTask(container.get("status").text(""), healthy);
+        String state = Obstacles.stateOf(container.get("status").text(""), healthy);
         return switch (state) {
             case "running", "healthy", "finished" -> State.of(true, state);
             case "starting", "stopping" -> State.pending(state);

@@ -9,6 +9,7 @@ import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.TaskFailure;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.EscapedText;
 import java.time.Instant;
 import java.util.ArrayList;

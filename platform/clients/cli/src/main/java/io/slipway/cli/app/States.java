@@ -1,6 +1,5 @@
 package io.slipway.cli.app;
 
-import io.slipway.cli.edge.ServedRoutes;
 import io.slipway.cli.terminal.State;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -9,11 +8,12 @@ import io.slipway.client.Pod;
 import io.slipway.client.ProblemReport;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.SlipwayClient;
+import io.slipway.deploy.watch.ServedRoutes;
+import io.slipway.deploy.watch.WaitReasons;
 import io.slipway.runtime.text.EscapedText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,17 +53,6 @@ public final class States {
         return instances == 0
                 ? State.pending("stopped")
                 : ready ? State.of(true, "running") : State.pending("not ready");
-    }
-
-    /** A task state of Mesos, in the words that the cluster has for instances. */
-    static String ofTask(String state, Optional<Boolean> healthy) {
-        return switch (state) {
-            case "TASK_RUNNING" ->
-                healthy.map(is -> is ? "healthy" : "unhealthy").orElse("running");
-            case "TASK_STAGING" -> "starting";
-            case "TASK_KILLING" -> "stopping";
-            default -> state.replaceFirst("^TASK_", "").toLowerCase(Locale.ROOT);
-        };
     }
 
     /**

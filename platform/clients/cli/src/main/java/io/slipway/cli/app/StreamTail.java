@@ -4,6 +4,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Logs;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.LogTail;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.client.SlipwayClient;
+import io.slipway.definitions.file.SubmissionCheck;
 import picocli.CommandLine.Option;
 
 /** The option {@code --strict} of the commands that send a file. */
@@ -13,6 +14,6 @@ public final class StrictOption {
 
     /** What reads the file accordingly. */
     public SubmissionCheck check(Context context, SlipwayClient client) {
-        return new SubmissionCheck(context, client, strict);
+        return SubmissionCheck.of(context, client, strict);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
+import io.slipway.deploy.watch.Apps;
 import java.util.List;
 
 /** An app, a pod or a job, as it was when it was read. */

@@ -1,26 +1,14 @@
 package io.slipway.cli.apply;
 
-import io.slipway.cli.apply.kinds.Cluster;
-import io.slipway.cli.apply.source.Source;
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Member;
-import io.slipway.cli.deploy.BuildInfo;
-import io.slipway.cli.deploy.ReleaseOptions;
-import io.slipway.cli.deploy.Releaser;
-import io.slipway.client.ClientException;
-import io.slipway.client.Folders;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.ExportedFolder;
 import io.slipway.runtime.text.Format;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,71 +53,19 @@ public final class ExportCommand extends ApiCommand {
 
     @Override
     protected void run() {
-        requireEmpty();
-        String within = Member.resolved("/", path);
-        List<Folders.Folder> folders = folders();
-        List<String> names = folders.stream()
-                .filter(one -> one.path().equals(within))
-                .map(Folders.Folder::name)
-                .toList();
-        Json head = Json.object()
-                .with("name", name != null ? name : names.size() == 1 ? names.get(0) : "main")
-                .with("path", within);
-        Source source = new Source(head, List.of(), Map.of());
-        BuildInfo none = new BuildInfo(Optional.empty(), Optional.empty(), Optional.empty());
-        Cluster cluster = new Cluster(
-                new Releaser(
-                        context(),
-                        client(),
-                        new ReleaseOptions(),
-                        new Releaser.Terms(url(), isClusterConfigured(), none, false, false)),
-                source,
-                false);
-        cluster.remember(folders);
-        Map<String, String> files = new Export(context(), client(), cluster, source, folders).files(recipients);
-        try {
-            for (Map.Entry<String, String> file : files.entrySet()) {
-                Path target = folder.resolve(file.getKey());
-                Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
-                Files.writeString(target, file.getValue());
-            }
-        } catch (IOException e) {
-            throw new CommandException("cannot write to " + folder + ": " + e + ".");
-        }
-        cluster.warnings().forEach(text -> terminal().note("slipway: warning: " + text + "."));
+        ExportedFolder written = deployer(context()).export(folder, path, Optional.ofNullable(name), recipients);
         if (json()) {
             terminal()
                     .json(Json.object()
-                            .with("folder", head)
-                            .with("files", Json.texts(List.copyOf(files.keySet())))
-                            .with("warnings", Json.texts(cluster.warnings())));
+                            .with(
+                                    "folder",
+                                    Json.object().with("name", written.name()).with("path", written.path()))
+                            .with("files", Json.texts(written.files()))
+                            .with("warnings", Json.texts(written.warnings())));
         } else {
             terminal()
-                    .line("Wrote " + Format.count(files.size(), "file") + ". Next: slipway apply " + folder
-                            + " --dry-run"
-                            + (cluster.warnings().toString().contains("--take-over") ? " --take-over" : ""));
-        }
-    }
-
-    /** Masters of 0.2.0 have none, and can be exported all the same. */
-    private List<Folders.Folder> folders() {
-        try {
-            return client().folders().list("/", false);
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return List.of();
-            }
-            throw e;
-        }
-    }
-
-    private void requireEmpty() {
-        try (Stream<Path> inside = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
-            if (inside.anyMatch(one -> !String.valueOf(one.getFileName()).startsWith("."))) {
-                throw CommandException.usage(folder + " is not empty, so nothing was written; name a new folder.");
-            }
-        } catch (IOException e) {
-            throw CommandException.usage("cannot use " + folder + " as a folder: " + e + ".");
+                    .line("Wrote " + Format.count(written.files().size(), "file") + ". Next: slipway apply " + folder
+                            + " --dry-run" + (written.needsTakeOver() ? " --take-over" : ""));
         }
     }
 }

@@ -2,11 +2,12 @@ package io.slipway.cli.apply;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Member;
-import io.slipway.cli.deploy.BuildInfo;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Folders;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.translation.Member;
+import io.slipway.deploy.apply.FolderList;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +53,7 @@ public final class FolderCommand {
 
         @Override
         protected void run() {
-            List<Folders.Folder> all = Records.list(client(), "/", true);
+            List<Folders.Folder> all = new FolderList(client()).at("/", true);
             if (json()) {
                 terminal()
                         .json(Json.array(all.stream().map(Folders.Folder::json).toList()));
@@ -94,7 +95,7 @@ public final class FolderCommand {
 
         @Override
         protected void run() {
-            List<Folders.Folder> all = Records.list(client(), Member.resolved("/", path), true);
+            List<Folders.Folder> all = new FolderList(client()).at(Member.resolved("/", path), true);
             if (json()) {
                 terminal()
                         .json(Json.array(all.stream().map(Folders.Folder::json).toList()));

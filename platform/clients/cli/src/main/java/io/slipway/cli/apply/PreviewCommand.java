@@ -4,16 +4,14 @@ import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
-import io.slipway.cli.definition.Member;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Folders;
-import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.translation.Member;
+import io.slipway.deploy.apply.FolderList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,34 +24,6 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         subcommands = {PreviewCommand.Listing.class, PreviewCommand.Removal.class})
 public final class PreviewCommand {
-    private static List<Folders.Folder> previews(SlipwayClient client, String path) {
-        return Records.list(client, path, false).stream()
-                .filter(one -> one.expires().isPresent())
-                .toList();
-    }
-
-    private static Optional<Folders.Folder> find(SlipwayClient client, String path) {
-        return previews(client, path).stream()
-                .filter(one -> one.path().equals(path))
-                .findFirst();
-    }
-
-    /** Returns when a preview that is being removed is gone. */
-    static void awaitEnd(Context context, SlipwayClient client, String path, Duration limit) {
-        new Poller(context)
-                .until(
-                        "the end of the preview " + path,
-                        limit,
-                        () -> find(client, path)
-                                .filter(Folders.Folder::isRemoving)
-                                .map(one -> Poller.Status.pending("removing " + path
-                                        + one.left().stream()
-                                                .limit(3)
-                                                .map(text -> ", " + text)
-                                                .collect(Collectors.joining())))
-                                .orElse(Poller.Status.done("")),
-                        () -> "The masters go on with it; 'slipway preview list' shows what is left.");
-    }
 
     /** Lists previews. */
     @Command(
@@ -71,7 +41,7 @@ public final class PreviewCommand {
 
         @Override
         protected void run() {
-            List<Folders.Folder> all = previews(client(), Member.resolved("/", path));
+            List<Folders.Folder> all = new FolderList(client()).previews(Member.resolved("/", path));
             if (json()) {
                 terminal()
                         .json(Json.array(all.stream().map(Folders.Folder::json).toList()));
@@ -120,12 +90,12 @@ public final class PreviewCommand {
         @Override
         protected void run() {
             String path = Member.resolved("/", given);
-            Optional<Folders.Folder> preview = find(client(), path);
+            Optional<Folders.Folder> preview = new FolderList(client()).preview(path);
             if (preview.isPresent()) {
                 guard().deleting(guard().volumes(path));
                 consent.require(context(), () -> "Delete all at " + path + " with its data?", "nothing was deleted");
                 client().folders().removePreview(preview.get());
-                awaitEnd(context(), client(), path, timeout);
+                new FolderList(client()).awaitEnd(context(), path, timeout);
             }
             if (json()) {
                 terminal().json(Json.object().with("path", path).with("removed", preview.isPresent()));

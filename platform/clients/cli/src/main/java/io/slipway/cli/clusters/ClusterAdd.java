@@ -4,12 +4,12 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.CaCertificates;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.connection.FailoverTransport;
 import io.slipway.cli.connection.SavedClusters;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.RequestErrors;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LearningTransport;
 import io.slipway.runtime.pem.Pem;
@@ -164,7 +164,7 @@ final class ClusterAdd implements Runnable {
                     .authority();
             return Objects.requireNonNull(named.get());
         } catch (ClientException e) {
-            throw new CommandException(ErrorMessages.expired(e, url)
+            throw new CommandException(RequestErrors.expired(e, url)
                     .orElse("cannot reach a cluster at " + url + " (" + e.getMessage()
                             + "). Nothing was saved; expected the URL of a master"));
         }

@@ -68,7 +68,7 @@ public record BackupReport(Terminal terminal, boolean json) {
             long saved = all.stream()
                     .filter(one -> one.last().isPresent() && !one.failed())
                     .count();
-            line("Volumes", saved + " of " + all.size() + " backed up; 'slipway volume backups' lists them");
+            line("Volumes", saved + " of " + all.size() + " backed up; 'slipway backup volume status' lists them");
             all.stream()
                     .filter(one -> one.last().isEmpty() || one.failed() || one.skipped())
                     .forEach(one -> line("Not saved", one.title() + ": " + whyNot(one)));

@@ -1,5 +1,6 @@
 package io.slipway.cli.command;
 
+import io.slipway.definitions.Finding;
 import io.slipway.runtime.text.SourceText;
 import java.util.List;
 

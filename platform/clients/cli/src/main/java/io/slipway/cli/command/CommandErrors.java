@@ -3,6 +3,7 @@ package io.slipway.cli.command;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
 import java.util.List;
 import java.util.Map;
 
@@ -39,10 +40,22 @@ public final class CommandErrors {
         if (environment.containsKey(TRACE_VARIABLE)) {
             failure.printStackTrace(terminal.err());
         }
-        int exitCode = failure instanceof CommandException known ? known.exitCode() : 1;
+        int exitCode = failure instanceof CommandException known
+                ? known.exitCode()
+                : failure instanceof DeployException ended ? ended.exitCode() : 1;
         int status = failure instanceof ClientException refusal ? refusal.status() : 0;
-        terminal.note(json ? json(message, exitCode, status) : program + ": " + message);
+        terminal.note(json ? json(message, code(failure, exitCode), exitCode, status) : program + ": " + message);
         return exitCode;
+    }
+
+    private static String code(Throwable failure, int exitCode) {
+        if (failure instanceof ClientException refusal) {
+            return refusal.errorCode();
+        }
+        return (failure instanceof DeployException ended
+                        ? ended.code()
+                        : exitCode == 2 ? DeployException.Code.INVALID : DeployException.Code.FAILED)
+                .text();
     }
 
     /** Whether a command line has {@code --json}. Words after {@code --} are for other programs. */
@@ -55,8 +68,8 @@ public final class CommandErrors {
      *
      * @param status of the HTTP response that has caused it; 0 for none
      */
-    static String json(String message, int exitCode, int status) {
-        Json error = Json.object().with("message", message).with("exitCode", exitCode);
+    static String json(String message, String code, int exitCode, int status) {
+        Json error = Json.object().with("message", message).with("code", code).with("exitCode", exitCode);
         return Json.object()
                 .with("error", status > 0 ? error.with("status", status) : error)
                 .toString();

@@ -1,35 +1,18 @@
 package io.slipway.cli.command;
 
+import io.slipway.runtime.text.Durations;
 import java.time.Duration;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads durations such as {@code 90s}, {@code 10m}, {@code 2h} and {@code 1d}; numbers without a unit are seconds. */
+/** Reads the value of an option by {@link Durations}. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9})([smhd]?)");
-    private static final Map<String, Duration> UNITS = Map.of(
-            "",
-            Duration.ofSeconds(1),
-            "s",
-            Duration.ofSeconds(1),
-            "m",
-            Duration.ofMinutes(1),
-            "h",
-            Duration.ofHours(1),
-            "d",
-            Duration.ofDays(1));
-
     @Override
     public Duration convert(String text) {
-        Matcher matcher = FORM.matcher(text);
-        Duration unit = matcher.matches() ? UNITS.get(matcher.group(2)) : null;
-        if (unit == null) {
-            throw new TypeConversionException(
-                    "'" + text + "' is not a duration; expected a number and s, m, h or d, such as 10m");
+        try {
+            return Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-        return unit.multipliedBy(Long.parseLong(matcher.group(1)));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.cli.command;
 
+import io.slipway.definitions.DeployException;
 import io.slipway.runtime.words.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,11 @@ record UsageErrors(String program) implements CommandLine.IParameterExceptionHan
         }
         lines.add("Run '" + command.getCommandSpec().qualifiedName() + " --help' for usage.");
         String text = String.join("\n", lines);
-        command.getErr().println(json ? CommandErrors.json(text, 2, 0) : program + ": " + text);
+        command.getErr()
+                .println(
+                        json
+                                ? CommandErrors.json(text, DeployException.Code.INVALID.text(), 2, 0)
+                                : program + ": " + text);
         command.getErr().flush();
         return 2;
     }

@@ -1,4 +1,4 @@
-/** Brings a Compose application to a cluster: its images, its secrets and its group. */
+/** The options for Compose files, and {@code slipway import}. */
 @NullMarked
 package io.slipway.cli.compose;
 

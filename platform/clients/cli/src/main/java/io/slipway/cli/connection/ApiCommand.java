@@ -1,18 +1,20 @@
 package io.slipway.cli.connection;
 
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.SlipwayClient;
+import io.slipway.deploy.Caller;
+import io.slipway.deploy.Deployer;
+import io.slipway.deploy.Event;
+import io.slipway.deploy.watch.ClusterWarnings;
+import io.slipway.deploy.watch.DataGuard;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -114,24 +116,14 @@ public abstract class ApiCommand implements Callable<Integer> {
         return url == null ? context.defaultUrl() : url;
     }
 
-    /** Whether a warning of the cluster is passed on. */
-    protected boolean isRelevant(String warning) {
-        return true;
-    }
-
     /** The client for the cluster. */
     protected final SlipwayClient client() {
         if (client == null) {
-            Set<String> shown = ConcurrentHashMap.newKeySet(); // a dry run before a change has the same warnings
             client = new SlipwayClient(
                     context.transport(url()),
                     SlipwayClient.DEFAULT_TIMEOUT,
-                    warning -> {
-                        if (isRelevant(warning) && shown.add(warning)) {
-                            terminal().note("slipway: warning: " + warning + (warning.endsWith("?") ? "" : "."));
-                        }
-                    },
-                    wait -> context.pause().pause(wait));
+                    new ClusterWarnings(context),
+                    context.pause()::pause);
         }
         return client;
     }
@@ -153,6 +145,25 @@ public abstract class ApiCommand implements Callable<Integer> {
         }
         throw CommandException.usage("the address '" + text + "' is not the URL of a cluster; expected a URL such as "
                 + Context.DEFAULT_URL);
+    }
+
+    /** The library for deployments. It only waits for the masters of a cluster that was configured. */
+    protected final Deployer deployer(Caller caller) {
+        return new Deployer(context.transport(url()), url(), caller, isClusterConfigured());
+    }
+
+    /** The same for a command that ends with the result of one release, and prints it as JSON if that is asked for. */
+    protected final Deployer deployer() {
+        return deployer(
+                !json
+                        ? context
+                        : context.reporting(event -> {
+                            if (event instanceof Event.Result result) {
+                                terminal().json(result.json());
+                            } else {
+                                terminal().note(event.text());
+                            }
+                        }));
     }
 
     /** For a command that deletes data. */

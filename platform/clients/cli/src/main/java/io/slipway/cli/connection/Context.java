@@ -1,18 +1,19 @@
 package io.slipway.cli.connection;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.terminal.Progress;
 import io.slipway.cli.terminal.Terminal;
+import io.slipway.deploy.Caller;
+import io.slipway.deploy.Event;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LearningTransport;
 import io.slipway.runtime.time.Clock;
-import io.slipway.runtime.time.Retry;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ public record Context(
         Map<String, String> environment,
         Clock clock,
         Pause pause,
-        Transports transports) {
+        Transports transports)
+        implements Caller {
     /** The URL of the cluster. */
     public static final String URL_VARIABLE = "SLIPWAY_URL";
 
@@ -51,13 +53,6 @@ public record Context(
     public interface Transports {
         /** @param tls the trusted certificates; empty for those that Java trusts */
         HttpTransport to(URI base, Optional<SSLContext> tls);
-    }
-
-    /** Waits between requests. */
-    @FunctionalInterface
-    public interface Pause {
-        /** Returns after {@code duration}, or immediately if the thread is interrupted. */
-        void pause(Duration duration);
     }
 
     /** The context of this process. */
@@ -199,8 +194,34 @@ public record Context(
         return token.<HttpTransport>map(text -> new TokenTransport(plain, text)).orElse(plain);
     }
 
-    /** Attempts with the clock and the pauses of this context. */
-    public Retry retry(Duration interval, Duration limit) {
-        return Retry.every(interval).within(clock, limit).pausing(pause::pause);
+    /** Results go to standard output, and all other events to standard error. */
+    @Override
+    public void report(Event event) {
+        if (!(event instanceof Event.Result || event instanceof Event.Address)) {
+            terminal.note(event.text());
+        } else if (!event.text().isEmpty()) {
+            terminal.line(event.text());
+        }
+    }
+
+    @Override
+    public Display display() {
+        Progress progress = terminal.progress();
+        return new Display() {
+            @Override
+            public void show(String text) {
+                progress.show(text);
+            }
+
+            @Override
+            public boolean overwrites() {
+                return terminal.live();
+            }
+
+            @Override
+            public void close() {
+                progress.close();
+            }
+        };
     }
 }

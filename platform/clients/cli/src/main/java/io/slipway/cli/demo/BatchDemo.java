@@ -2,7 +2,6 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.Job;
@@ -11,6 +10,7 @@ import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

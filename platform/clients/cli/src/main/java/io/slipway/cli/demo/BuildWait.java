@@ -3,6 +3,8 @@ package io.slipway.cli.demo;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.codes.FixedWording;
+import io.slipway.runtime.codes.WaitCode;
 
 /** Why a build waits. The pool is asked, because the controller only knows that it has no agent. */
 final class BuildWait {
@@ -18,13 +20,13 @@ final class BuildWait {
     }
 
     static String reason(Json pool, String job) {
-        String reason = pool.get("controllers").items().stream()
+        Json waiting = pool.get("controllers").items().stream()
                 .flatMap(controller -> controller.get("queue").items().stream())
                 .filter(build -> build.get("job").text("").equals(job))
-                .map(build -> build.get("reason").text(""))
                 .findFirst()
-                .orElse("");
-        return reason.contains("no free resources")
+                .orElse(Json.MISSING);
+        String reason = waiting.get("reason").text("");
+        return waiting.get("code").text(FixedWording.buildWait(reason).text()).equals(WaitCode.NO_OFFERS.text())
                 ? reason + "; 'slipway app list' shows what uses them, 'slipway app scale APP 0' stops an app"
                 : reason;
     }

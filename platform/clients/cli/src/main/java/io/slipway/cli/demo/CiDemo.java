@@ -2,9 +2,10 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.watch.Poller;
 import io.slipway.http.HttpRequest;
 import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class CiDemo {
         CiResources resources = resources();
         try {
             resources.check(wanted);
-        } catch (CommandException e) {
+        } catch (CommandException | DeployException e) {
             if (started) {
                 local.stopUnlessUsed(true);
             }

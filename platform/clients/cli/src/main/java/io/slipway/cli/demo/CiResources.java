@@ -7,6 +7,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -270,7 +271,7 @@ final class CiResources {
             return app.ready()
                     ? new DemoResource.Contents("jobs", jobs(true), jobs(false), true)
                     : DemoResource.Contents.unknown("jobs");
-        } catch (CommandException e) {
+        } catch (CommandException | DeployException e) {
             return DemoResource.Contents.unknown("jobs");
         }
     }

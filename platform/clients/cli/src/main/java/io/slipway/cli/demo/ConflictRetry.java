@@ -1,8 +1,8 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 
 /**

@@ -1,16 +1,17 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.app.AppReport;
-import io.slipway.cli.app.WaitReasons;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.watch.Obstacles;
+import io.slipway.deploy.watch.Poller;
+import io.slipway.deploy.watch.WaitReasons;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class Demo {
         boolean started = local.start(launcher);
         try {
             return plan(counts);
-        } catch (CommandException e) {
+        } catch (CommandException | DeployException e) {
             if (started) {
                 local.stopUnlessUsed(true);
             }
@@ -287,7 +288,7 @@ final class Demo {
         Pipeline.Sinks sinks = pipeline.sinks();
         lines.add("The sinks (" + sinks.programs() + " respond) have stored " + sinks.stored()
                 + " points; their lag is " + sinks.lag() + ".");
-        lines.addAll(new AppReport(client, context.clock().now()).obstacles(SourceApp.ID));
+        lines.addAll(new Obstacles(client, context.clock().now()).ofApp(SourceApp.ID));
         return String.join("\n", lines);
     }
 

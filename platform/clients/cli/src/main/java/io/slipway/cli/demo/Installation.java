@@ -1,16 +1,16 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.app.AppReport;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
-import io.slipway.cli.packages.InstalledApps;
 import io.slipway.cli.packages.JavaCheck;
 import io.slipway.client.App;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.InstalledApps;
+import io.slipway.deploy.watch.Obstacles;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -128,14 +128,14 @@ final class Installation {
     }
 
     private String obstacles() {
-        AppReport report = new AppReport(client, context.clock().now());
+        Obstacles report = new Obstacles(client, context.clock().now());
         List<String> lines = new ArrayList<>();
         apps.values()
                 .forEach(ids -> ids.forEach(id -> {
                     Optional<App> app = client.apps().find(id).filter(found -> !serves(found));
                     if (app.isPresent()) {
-                        lines.add(id + ": " + AppReport.summary(app.get()));
-                        report.obstacles(id).forEach(line -> lines.add("  " + line));
+                        lines.add(id + ": " + Obstacles.summary(app.get()));
+                        report.ofApp(id).forEach(line -> lines.add("  " + line));
                     }
                 }));
         return String.join("\n", lines);

@@ -2,9 +2,9 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
+import io.slipway.deploy.watch.Poller;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.app.WaitReasons;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
+import io.slipway.deploy.watch.WaitReasons;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;

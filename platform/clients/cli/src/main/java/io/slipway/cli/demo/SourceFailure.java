@@ -1,9 +1,9 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.app.LastOutput;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.TaskFailure;
+import io.slipway.deploy.watch.LastOutput;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,9 @@
 package io.slipway.cli.deploy;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.FileArgument;
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.ClientException;
-import java.util.Map;
+import io.slipway.deploy.ReleasePreview;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,14 +38,6 @@ public final class AppDiff extends ApiCommand {
 
     @Override
     protected void run() {
-        Definition definition = source.read(context(), file);
-        Specification desired = Specification.of(definition.json());
-        ReleaseOptions options = new ReleaseOptions();
-        ReleaseRunner.Request request = options.request(desired, BuildInfo.of(Map.of()), false, json());
-        try {
-            new ReleaseRunner(context(), client(), url(), request, options.outageRetry(context(), false)).dryRun();
-        } catch (ClientException e) {
-            throw e.details().isEmpty() ? e : new CommandException(definition.refusal(e, desired::written));
-        }
+        ReleasePreview unused = deployer().compare(source.read(context(), file));
     }
 }

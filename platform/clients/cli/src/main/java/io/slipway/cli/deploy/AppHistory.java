@@ -1,13 +1,14 @@
 package io.slipway.cli.deploy;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
-import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.comparison.VersionHistory;
+import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public final class AppHistory extends ApiCommand {
     @Override
     protected void run() {
         App app = find(id);
-        VersionHistory line = read(client(), app, last);
+        VersionHistory line = VersionHistory.read(client(), app, last);
         ChangeAuthors authors = authors(app.id());
         Set<String> released = released(app.id());
         if (json()) {
@@ -97,19 +98,6 @@ public final class AppHistory extends ApiCommand {
                 changes.forEach(terminal()::line);
             }
         }
-    }
-
-    /** Reads one more version than requested: changes are shown relative to the previous one. */
-    static VersionHistory read(SlipwayClient client, App app, int last) {
-        String id = app.id();
-        List<String> versions =
-                app.isPod() ? client.pods().versions(id) : client.apps().versions(id);
-        return new VersionHistory(versions.stream()
-                .limit(last + 1L)
-                .map(version -> app.isPod()
-                        ? client.pods().version(id, version)
-                        : client.apps().version(id, version))
-                .toList());
     }
 
     /** The versions of the releases that the cluster still knows. */

@@ -1,30 +1,15 @@
 package io.slipway.cli.deploy;
 
-import io.slipway.cli.app.Definition;
-import io.slipway.cli.app.SubmissionCheck;
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.compose.ComposeDeployment;
 import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Fault;
-import io.slipway.cli.definition.Kind;
-import io.slipway.cli.definition.StrayFields;
-import io.slipway.cli.definition.TranslatedDefinition;
-import io.slipway.client.App;
+import io.slipway.deploy.DeployOptions;
 import io.slipway.runtime.files.Sha256;
-import io.slipway.runtime.text.SourceText;
-import io.slipway.runtime.text.TextException;
-import io.slipway.yaml.Yaml;
-import io.slipway.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,8 +92,6 @@ public final class DeployCommand extends ApiCommand {
             description = "Remove the apps and pods that have left the group of the file. Their data stays.")
     private boolean removeOrphans;
 
-    private List<String> unknownFields = List.of();
-
     /** Made by the command tree. */
     DeployCommand(Context context) {
         super(context);
@@ -116,61 +99,17 @@ public final class DeployCommand extends ApiCommand {
 
     @Override
     protected void run() {
-        BuildInfo buildInfo = buildInfo();
-        List<SourceText> texts = ComposeOptions.texts(context(), files);
-        options.strict(compose.isStrict());
-        Releaser releaser = new Releaser(
-                context(),
-                client(),
-                options,
-                new Releaser.Terms(url(), isClusterConfigured(), buildInfo, rollBack, json()));
-        if (ComposeOptions.isCompose(texts.get(0))) {
-            releaser.release(
-                    new ComposeDeployment.Request(
-                            texts,
-                            variables.values(context(), buildInfo),
-                            compose,
-                            Optional.ofNullable(registry),
-                            removeOrphans,
-                            options.dryRun()),
-                    job);
-        } else if (texts.size() > 1 || compose.isUsed() || registry != null) {
-            throw CommandException.usage("several files and the options for Compose need a Compose file, but "
-                    + texts.get(0).name() + " has no 'services'.");
-        } else {
-            Definition file = definition(texts.get(0), buildInfo);
-            TranslatedDefinition translated = options.outageRetry(context(), isClusterConfigured())
-                    .retry(() -> new SubmissionCheck(context(), client(), compose.isStrict()).releasing(file));
-            unknownFields = translated.faults().stream()
-                    .filter(Fault::isUnknown)
-                    .map(fault -> fault.path().name())
-                    .toList();
-            try {
-                options.fallBackOn(ReleaseField.of(translated.release()));
-            } catch (CommandException e) {
-                String text = file.places().apply("/release") + ": /release: " + e.getMessage();
-                if (compose.isStrict() || StrayFields.of(translated, false).isEmpty()) {
-                    throw CommandException.usage(text);
-                }
-                terminal().note("slipway: warning: " + text + " The field is ignored.");
-            }
-            Orphans orphans = new Orphans(context(), client());
-            List<App> absent = translated.kind() == Kind.GROUP
-                    ? releaser.patiently(() -> orphans.of(Specification.of(translated.json()), removeOrphans))
-                    : List.of();
-            options.absent(absent, removeOrphans);
-            releaser.release(file.as(translated), job);
-            orphans.handle(absent, removeOrphans, options.dryRun());
-        }
+        DeployOptions chosen = options.chosen()
+                .autoRollback(rollBack)
+                .job(job)
+                .registry(registry)
+                .prune(removeOrphans);
+        variables.addTo(chosen, context(), artifactSha256());
+        compose.addTo(chosen);
+        options.run(deployer().files(files, chosen));
     }
 
-    /** The cluster names the unknown fields again, without their lines. */
-    @Override
-    protected boolean isRelevant(String warning) {
-        return unknownFields.stream().noneMatch(name -> warning.contains("/" + name + " is ignored"));
-    }
-
-    private BuildInfo buildInfo() {
+    private Optional<String> artifactSha256() {
         if (artifact != null && artifactSha256 != null) {
             throw CommandException.usage("give either --artifact or --artifact-sha256.");
         }
@@ -178,45 +117,9 @@ public final class DeployCommand extends ApiCommand {
             throw CommandException.usage(
                     "--artifact-sha256 '" + artifactSha256 + "' is not a SHA-256; expected 64 hexadecimal digits.");
         }
-        return variables.buildInfo(
-                context(),
-                artifact == null
-                        ? Optional.ofNullable(artifactSha256).map(String::toLowerCase)
-                        : Optional.of(sha256(artifact)));
-    }
-
-    private Definition definition(SourceText text, BuildInfo buildInfo) {
-        String file = files.get(0);
-        String name = file.equals("-") ? "standard input" : "'" + file + "'";
-        Map<String, String> given = variables.given(context());
-        Map<String, String> values = variables.values(context(), buildInfo);
-        given.keySet().stream()
-                .filter(one -> !text.text().contains("${" + one + "}"))
-                .forEach(one -> terminal()
-                        .note("--var " + one + " has no effect: " + name + " does not contain ${" + one + "}"));
-        try {
-            if (Definition.isYaml(text)) {
-                Set<String> missing = new TreeSet<>();
-                Yaml filled = Template.fill(YamlReader.read(text), values, missing);
-                requireValues(name, missing, values.keySet());
-                return Definition.ofYaml(filled).withFilesBeside(file);
-            }
-            Template.Filled filled = Template.fill(text.text(), values);
-            requireValues(name, filled.missing(), values.keySet());
-            return Definition.of(context(), new SourceText(text.name(), filled.text()))
-                    .withFilesBeside(file);
-        } catch (TextException e) {
-            throw CommandException.usage(e.getMessage() + ".");
-        }
-    }
-
-    private static void requireValues(String name, Collection<String> missing, Set<String> set) {
-        if (!missing.isEmpty()) {
-            throw CommandException.usage(name + " has variables without a value: " + String.join(", ", missing)
-                    + ".\nSet them with --var NAME=VALUE or --var-file"
-                    + (set.isEmpty() ? "" : " (set are " + String.join(", ", set) + ")")
-                    + "; $${NAME} is left for the shell of the task.");
-        }
+        return artifact == null
+                ? Optional.ofNullable(artifactSha256).map(String::toLowerCase)
+                : Optional.of(sha256(artifact));
     }
 
     private static String sha256(Path file) {

@@ -1,6 +1,5 @@
 package io.slipway.cli.deploy;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -8,6 +7,8 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
 import io.slipway.client.Groups;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.util.List;
@@ -46,8 +47,9 @@ public final class GroupHistory extends ApiCommand {
         if (limit < 1) {
             throw CommandException.usage("--limit " + limit + ": expected 1 or more");
         }
-        List<Groups.Version> versions =
-                client().groups().history(path(id)).stream().limit(limit).toList();
+        List<Groups.Version> versions = client().groups().history(Apps.groupPath(id)).stream()
+                .limit(limit)
+                .toList();
         List<Json> audit = audit();
         if (json()) {
             terminal()
@@ -74,17 +76,8 @@ public final class GroupHistory extends ApiCommand {
         table.print(terminal());
     }
 
-    /** The absolute id of a group below the root. */
-    static String path(String typed) {
-        String path = Apps.absolute(typed).replaceFirst("/+$", "");
-        if (path.isEmpty()) {
-            throw CommandException.usage("GROUP '" + typed + "' is the root; name a group below it.");
-        }
-        return path;
-    }
-
     private String describe(Groups.MemberChange change) {
-        return change.id().replaceFirst(Pattern.quote(path(id) + "/"), "") + ": "
+        return change.id().replaceFirst(Pattern.quote(Apps.groupPath(id) + "/"), "") + ": "
                 + (change.first()
                         ? "first version"
                         : change.fields().isEmpty() ? "restarted" : String.join(", ", change.fields()));

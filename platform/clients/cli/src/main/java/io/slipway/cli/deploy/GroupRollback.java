@@ -1,12 +1,8 @@
 package io.slipway.cli.deploy;
 
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.ClientException;
-import io.slipway.client.Groups;
-import java.util.Collections;
-import java.util.Map;
+import io.slipway.definitions.translation.Kind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +32,9 @@ public final class GroupRollback extends ApiCommand {
             description = "Version, as 'slipway group history' shows it. The beginning is enough.")
     private String to = "";
 
+    @Option(names = "--without-data", description = "Also go back to a version that lacks a volume. The data stays.")
+    private boolean withoutData;
+
     @Mixin
     private ReleaseOptions options = new ReleaseOptions();
 
@@ -45,35 +44,6 @@ public final class GroupRollback extends ApiCommand {
 
     @Override
     protected void run() {
-        String group = GroupHistory.path(id);
-        OutageRetry outageRetry = options.outageRetry(context(), isClusterConfigured());
-        Groups.Rollback plan = outageRetry.retry(() -> plan(group));
-        terminal().note("The rollback of " + group + " goes to version " + plan.version() + ".");
-        plan.kept().forEach(line -> terminal().note("slipway: warning: " + line + "."));
-        Specification desired = new Specification(
-                group, plan.apps(), Collections.nCopies(plan.apps().size(), ""));
-        ReleaseRunner release = new ReleaseRunner(
-                context(),
-                client(),
-                url(),
-                options.request(desired, BuildInfo.of(Map.of()), false, json()),
-                outageRetry);
-        if (options.dryRun()) {
-            release.dryRun();
-        } else {
-            release.run();
-        }
-    }
-
-    private Groups.Rollback plan(String group) {
-        try {
-            return client().groups().planRollback(group, to);
-        } catch (ClientException e) {
-            throw switch (e.status()) {
-                case 409 -> new CommandException(String.valueOf(e.getMessage()));
-                case 422 -> CommandException.usage(String.valueOf(e.getMessage()));
-                default -> e;
-            };
-        }
+        options.run(deployer().rollback(Kind.GROUP, id, to, options.chosen().withoutData(withoutData)));
     }
 }

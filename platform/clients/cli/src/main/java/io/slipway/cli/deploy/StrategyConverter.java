@@ -1,14 +1,14 @@
 package io.slipway.cli.deploy;
 
+import io.slipway.definitions.file.ReleaseField;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Accepts only the names of strategies. */
 final class StrategyConverter implements ITypeConverter<String> {
-    static final String ROLLING = "rolling";
 
-    private static final List<String> ALL = List.of(ROLLING, "blue-green", "canary");
+    private static final List<String> ALL = List.of(ReleaseField.ROLLING, "blue-green", "canary");
 
     @Override
     public String convert(String name) {

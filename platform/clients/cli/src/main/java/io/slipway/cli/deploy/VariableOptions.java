@@ -1,11 +1,12 @@
 package io.slipway.cli.deploy;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.connection.Context;
+import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.Variables;
+import io.slipway.deploy.DeployOptions;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -36,38 +37,17 @@ public final class VariableOptions {
             description = "URL of the build to record with the version. Default: $$BUILD_URL, as Jenkins sets it.")
     private @Nullable String buildUrl;
 
-    /** Commit and address from the options, or else from the environment. */
-    public BuildInfo buildInfo(Context context, Optional<String> artifactSha256) {
-        return new BuildInfo(
-                option(context, commit, "GIT_COMMIT"), option(context, buildUrl, "BUILD_URL"), artifactSha256);
+    /** Sets them. Commit and address come from the environment unless an option has them. */
+    public void addTo(DeployOptions options, Context context, Optional<String> artifactSha256) {
+        options.build(new BuildInfo(
+                        option(context, commit, "GIT_COMMIT"), option(context, buildUrl, "BUILD_URL"), artifactSha256))
+                .variables(Variables.ofOptions(variables, context.environment()))
+                .variableFiles(variableFiles);
     }
 
     private static Optional<String> option(Context context, @Nullable String option, String variable) {
         return Optional.ofNullable(option == null ? context.environment().get(variable) : option)
                 .filter(value -> !value.isBlank())
                 .map(Definition::intact);
-    }
-
-    /** Those of {@code --var}. */
-    public Map<String, String> given(Context context) {
-        return Variables.ofOptions(variables, context.environment());
-    }
-
-    /** All variables. It reads their files, and warns of probable mistakes there. */
-    public Map<String, String> values(Context context, BuildInfo buildInfo) {
-        Map<String, String> given = given(context);
-        Map<String, String> values = new LinkedHashMap<>(buildInfo.variables());
-        for (Path one : variableFiles) {
-            values.putAll(Variables.ofFile(
-                    Definition.text(context, one.toString()),
-                    warnings -> context.terminal().note("slipway: warning: " + warnings + ".")));
-        }
-        values.putAll(given);
-        return values;
-    }
-
-    /** Those of {@code --var-file}. */
-    public List<Path> files() {
-        return variableFiles;
     }
 }

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.version.Build;
 import java.io.IOException;
@@ -114,7 +115,7 @@ public final class DiagnoseCommand extends ApiCommand {
         try {
             HttpTransport frontDoor = context().transport(asked, own.flatMap(LocalDaemons.FrontDoor::certificates));
             new ClusterFacts(frontDoor, bundle, progress).gather();
-        } catch (CommandException e) {
+        } catch (CommandException | DeployException e) {
             bundle.missing("cluster", "skipped: " + e.getMessage());
         }
     }

@@ -6,8 +6,8 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.ServedRoutes;
 import io.slipway.runtime.text.Format;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
         },
         footer = {"%nExamples:", "  slipway edge list", "  slipway edge list --name edge-internal --json"})
 final class EdgeList extends ApiCommand {
-    static final String NO_WAY = "none";
 
     @Option(
             names = {"--service", "--name"},
@@ -78,15 +77,6 @@ final class EdgeList extends ApiCommand {
         }
     }
 
-    /** The hosts and the port of a route. */
-    static String ways(Json route) {
-        List<String> ways = new ArrayList<>(route.get("hosts").texts());
-        if (route.get("port").number(0) > 0) {
-            ways.add(route.get("mode").text("") + " :" + route.get("port").number(0));
-        }
-        return ways.isEmpty() ? NO_WAY : String.join(", ", ways);
-    }
-
     private void print(List<Json> routes) {
         Table table = new Table("SERVICE", "ROUTE", "STATE", "OPEN", "REQUESTS", "ERRORS");
         for (Json route : routes) {
@@ -94,7 +84,7 @@ final class EdgeList extends ApiCommand {
             long up = backends.stream()
                     .filter(one -> one.get("state").text("").equals("up"))
                     .count();
-            row(table, route.get("service").text(""), ways(route), up + " up", route);
+            row(table, route.get("service").text(""), ServedRoutes.ways(route), up + " up", route);
             backends.forEach(one -> row(
                     table,
                     "",

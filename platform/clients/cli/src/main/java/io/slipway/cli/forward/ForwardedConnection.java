@@ -1,9 +1,9 @@
 package io.slipway.cli.forward;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.TaskCommand;
+import io.slipway.deploy.watch.Poller;
 import io.slipway.runtime.codes.ErrorCode;
 import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Task;
 import io.slipway.client.TaskCommand;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
 import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.net.BindException;
@@ -179,7 +180,7 @@ public final class PortForward extends ApiCommand {
             } finally {
                 open.remove(connection);
             }
-        } catch (IOException | ClientException | CommandException e) {
+        } catch (IOException | ClientException | CommandException | DeployException e) {
             boolean closed = e instanceof ClientException gone && gone.status() == 404;
             terminal()
                     .note("slipway: a connection has ended: "

@@ -1,12 +1,12 @@
 package io.slipway.cli.group;
 
-import io.slipway.cli.app.Apps;
-import io.slipway.cli.app.GroupMembers;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.App;
 import io.slipway.client.Pod;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.GroupMembers;
 import io.slipway.runtime.words.Suggestions;
 import java.util.Comparator;
 import java.util.List;

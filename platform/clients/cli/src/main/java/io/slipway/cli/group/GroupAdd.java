@@ -1,13 +1,13 @@
 package io.slipway.cli.group;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.app.ChangeCommand;
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.FileArgument;
-import io.slipway.cli.app.GroupMembers;
 import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.translation.Kind;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.GroupMembers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package io.slipway.cli.group;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.app.OutputOptions;
 import io.slipway.cli.app.OutputView;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Logs;
+import io.slipway.deploy.watch.Apps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -1,14 +1,14 @@
 package io.slipway.cli.group;
 
 import io.slipway.cli.app.ChangeCommand;
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.FileArgument;
-import io.slipway.cli.app.GroupMembers;
 import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.Deployment;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.translation.Kind;
+import io.slipway.deploy.watch.GroupMembers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,14 +1,14 @@
 package io.slipway.cli.job;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.JobId;
 import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.Job;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.translation.Kind;
 import java.io.File;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

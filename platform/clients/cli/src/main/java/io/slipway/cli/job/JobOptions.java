@@ -1,11 +1,11 @@
 package io.slipway.cli.job;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.slipway.cli.job;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.command.PastTime;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.JobRun;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

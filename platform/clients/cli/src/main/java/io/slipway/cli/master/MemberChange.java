@@ -1,9 +1,9 @@
 package io.slipway.cli.master;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.Master;
 import io.slipway.client.SlipwayClient;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;

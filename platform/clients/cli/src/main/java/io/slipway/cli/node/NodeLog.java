@@ -1,7 +1,6 @@
 package io.slipway.cli.node;
 
 import io.slipway.cli.app.LogOptions;
-import io.slipway.cli.app.LogTail;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -9,6 +8,8 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.watch.LogTail;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -72,7 +73,7 @@ final class NodeLog extends ApiCommand {
         try {
             Node node = which.isEmpty() ? NodeLookup.only(client()) : NodeLookup.get(client(), which);
             return new LogTail(client(), node.id(), node.hostname(), () -> Optional.of("/slave/log"));
-        } catch (CommandException | ClientException noAgent) {
+        } catch (CommandException | DeployException | ClientException noAgent) {
             try {
                 return ofMaster().filter(tail -> !which.isEmpty()).orElseThrow(() -> noAgent);
             } catch (ClientException noMasters) {

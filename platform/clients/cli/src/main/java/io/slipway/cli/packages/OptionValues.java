@@ -1,9 +1,9 @@
 package io.slipway.cli.packages;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.definitions.file.Definition;
 import java.util.List;
 
 /** Package options given as {@code a.b=value}. Pure. */

@@ -1,8 +1,8 @@
 package io.slipway.cli.packages;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.Definition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

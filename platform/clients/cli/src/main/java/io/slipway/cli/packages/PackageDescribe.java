@@ -4,6 +4,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.PackageErrors;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,13 +1,16 @@
 package io.slipway.cli.packages;
 
-import io.slipway.cli.app.Rollout;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.OwnPaths;
 import io.slipway.client.App;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.InstalledApps;
+import io.slipway.deploy.watch.OwnPaths;
+import io.slipway.deploy.watch.PackageErrors;
+import io.slipway.deploy.watch.PackageRemoval;
+import io.slipway.deploy.watch.Rollout;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

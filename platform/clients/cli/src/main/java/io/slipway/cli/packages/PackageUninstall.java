@@ -1,6 +1,5 @@
 package io.slipway.cli.packages;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
@@ -8,6 +7,9 @@ import io.slipway.client.App;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.PackageErrors;
+import io.slipway.deploy.watch.PackageRemoval;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

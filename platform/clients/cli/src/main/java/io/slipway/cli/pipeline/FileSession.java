@@ -2,9 +2,10 @@ package io.slipway.cli.pipeline;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.watch.Poller;
 import io.slipway.runtime.text.Format;
 import java.io.IOException;
 import java.io.InputStream;
@@ -130,7 +131,7 @@ final class FileSession implements AutoCloseable {
     public void close() {
         try {
             service.send("DELETE", path, Map.of(), EMPTY);
-        } catch (CommandException e) {
+        } catch (CommandException | DeployException e) {
             // The pipeline deletes it after an hour, and the result of the command is known.
         }
     }

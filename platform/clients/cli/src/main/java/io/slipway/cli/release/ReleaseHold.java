@@ -3,6 +3,7 @@ package io.slipway.cli.release;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Release;
+import io.slipway.deploy.watch.ReleaseProgress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

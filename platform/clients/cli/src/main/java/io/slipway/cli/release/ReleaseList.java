@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Release;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.ReleaseProgress;
 import io.slipway.runtime.text.Format;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -38,7 +39,7 @@ final class ReleaseList extends ApiCommand {
                     Releases.state(release),
                     Format.since(release.startedAt(), now()),
                     String.join(",", release.apps()),
-                    Releases.problem(release));
+                    ReleaseProgress.problem(release));
         }
         table.print(terminal());
     }

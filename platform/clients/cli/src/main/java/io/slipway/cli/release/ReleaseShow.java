@@ -4,6 +4,8 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Release;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.JobProgress;
+import io.slipway.deploy.watch.ReleaseProgress;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import picocli.CommandLine.Command;

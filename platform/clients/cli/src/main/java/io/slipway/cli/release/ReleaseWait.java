@@ -1,13 +1,15 @@
 package io.slipway.cli.release;
 
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
-import io.slipway.client.ClientException;
 import io.slipway.client.Release;
+import io.slipway.deploy.watch.JobProgress;
+import io.slipway.deploy.watch.ReleaseProgress;
+import io.slipway.deploy.watch.ReleaseWaiter;
 import io.slipway.runtime.text.EscapedText;
-import io.slipway.runtime.time.Retry;
 import java.time.Duration;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,27 +34,33 @@ final class ReleaseWait extends ApiCommand {
     @Option(names = "--until-hold", description = "End with exit code 5 when the release waits for a person.")
     private boolean untilHold;
 
+    private long answered;
+
     ReleaseWait(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
-        Release now = Releases.get(client(), id);
+        Release found = Releases.get(client(), id);
         ReleaseProgress progress = new ReleaseProgress();
         JobProgress jobs = new JobProgress(client());
-        Retry outage = context().retry(Poller.INTERVAL, OUTAGE);
-        String release = now.id();
-        while (!now.hasEnded() && !(untilHold && now.isHeld())) {
-            jobs.news(now).forEach(line -> terminal().note(EscapedText.line(line)));
-            progress.news(now).forEach(terminal()::note);
-            context().pause().pause(Poller.INTERVAL);
-            now = outage.call(
-                    () -> client().releases().get(release),
-                    e -> e instanceof ClientException failure
-                            && (failure.code() != ClientException.Code.REFUSED || failure.status() >= 500));
-        }
-        jobs.news(now).forEach(line -> terminal().note(EscapedText.line(line)));
+        Predicate<Release> isDone = one -> {
+            answered = context().clock().nanoTime();
+            boolean done = one.hasEnded() || (untilHold && one.isHeld());
+            jobs.news(one).forEach(line -> terminal().note(EscapedText.line(line)));
+            if (!done) {
+                progress.news(one).forEach(terminal()::note);
+            }
+            return done;
+        };
+        Release now = isDone.test(found)
+                ? found
+                : new ReleaseWaiter(context(), client(), terminal()::note)
+                        .await(found.id(), isDone, any -> context().clock().nanoTime() - answered > OUTAGE.toNanos())
+                        .orElseThrow(() -> new CommandException(
+                                "release " + found.id() + " cannot be followed any more, but goes on in the cluster. "
+                                        + Releases.follow(found)));
         if (json()) {
             terminal().json(now.json());
         }

@@ -39,12 +39,4 @@ public final class Releases {
                 .map(stage -> stage.phase() + " " + stage.weight() + "%")
                 .orElse(release.state());
     }
-
-    /** Why it is not live; empty if it is or may still be. */
-    static String problem(Release release) {
-        return release.rollbackProblem()
-                .or(release::problem)
-                .map(Release.Problem::message)
-                .orElse("");
-    }
 }

@@ -1,6 +1,5 @@
 package io.slipway.cli.secret;
 
-import io.slipway.cli.app.Rollout;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
@@ -8,6 +7,7 @@ import io.slipway.client.Change;
 import io.slipway.client.ClientException;
 import io.slipway.client.Secret;
 import io.slipway.client.SlipwayClient;
+import io.slipway.deploy.watch.Rollout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,6 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
@@ -10,6 +9,7 @@ import io.slipway.client.Connector;
 import io.slipway.client.Connectors;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

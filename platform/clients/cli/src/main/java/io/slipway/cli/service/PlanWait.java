@@ -3,9 +3,9 @@ package io.slipway.cli.service;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 

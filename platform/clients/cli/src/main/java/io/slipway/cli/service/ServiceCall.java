@@ -6,6 +6,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.ShortPlan;
 import java.time.Duration;
 import java.util.Map;
 

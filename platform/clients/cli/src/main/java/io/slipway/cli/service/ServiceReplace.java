@@ -1,9 +1,9 @@
 package io.slipway.cli.service;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.StatefulService;
+import io.slipway.deploy.watch.Apps;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -6,6 +6,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.Secrets;
 import io.slipway.client.StatefulService;
+import io.slipway.definitions.DeployException;
 import io.slipway.runtime.id.Ids;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class UserChanges {
             parameters.put("secret", path);
             try {
                 change(service, SET, USER, user, parameters);
-            } catch (CommandException | ClientException e) {
+            } catch (CommandException | DeployException | ClientException e) {
                 if (created) {
                     client().secrets().remove(path, true);
                 }
@@ -176,7 +177,7 @@ final class UserChanges {
             }
             try {
                 change(service, SET, USER, user, parameters);
-            } catch (CommandException | ClientException e) {
+            } catch (CommandException | DeployException | ClientException e) {
                 before.ifPresentOrElse(value -> secrets.change(path, value), () -> secrets.remove(path, true));
                 throw e;
             }

@@ -2,9 +2,9 @@ package io.slipway.cli.spark;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.Poller;
 import io.slipway.client.Spark;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Poller;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.app.Definition;
-import io.slipway.cli.app.SubmissionCheck;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Kind;
 import io.slipway.client.Capacity;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
+import io.slipway.definitions.translation.Kind;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +79,7 @@ public final class CapacityCommand extends ApiCommand {
             throw CommandException.usage("give either --file or --without.");
         }
         Definition written = Definition.read(context(), name);
-        Capacity.Forecast forecast = new SubmissionCheck(context(), client(), false)
+        Capacity.Forecast forecast = SubmissionCheck.of(context(), client(), false)
                 .adding(written, Kind.of(written.json()))
                 .sent(client().capacity()::fit);
         if (json()) {

@@ -1,11 +1,11 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.command.PastTime;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Decisions;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

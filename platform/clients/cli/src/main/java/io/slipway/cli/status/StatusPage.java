@@ -1,6 +1,5 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.connection.UiLinks;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
 import io.slipway.client.Deployment;
@@ -11,6 +10,7 @@ import io.slipway.client.Pod;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.UiLinks;
 import io.slipway.runtime.text.Format;
 import java.util.List;
 

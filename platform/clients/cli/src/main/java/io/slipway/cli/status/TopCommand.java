@@ -1,12 +1,12 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.app.WaitReasons;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.Shares;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.WaitReasons;
 import io.slipway.runtime.text.Format;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,21 +1,22 @@
 package io.slipway.cli.validate;
 
-import io.slipway.cli.app.Definition;
-import io.slipway.cli.apply.source.FolderReader;
 import io.slipway.cli.command.ClusterFileRules;
-import io.slipway.cli.command.CommandException;
-import io.slipway.cli.command.Finding;
-import io.slipway.cli.compose.ComposeOptions;
-import io.slipway.cli.compose.ImportCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.ClusterCheck;
-import io.slipway.cli.definition.Declarations;
-import io.slipway.cli.definition.Kind;
-import io.slipway.cli.deploy.Template;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
+import io.slipway.definitions.DeployException;
+import io.slipway.definitions.Finding;
+import io.slipway.definitions.file.ClusterCheck;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.Template;
+import io.slipway.definitions.translation.Declarations;
+import io.slipway.definitions.translation.Kind;
+import io.slipway.deploy.apply.source.FolderReader;
+import io.slipway.deploy.compose.ComposeFiles;
+import io.slipway.deploy.compose.ComposeImport;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
+import io.slipway.validation.DefinitionCheck;
 import io.slipway.yaml.YamlReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,13 +59,13 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         String kind = "unreadable";
         try {
             SourceText text = Definition.text(context, file);
-            if (ComposeOptions.isCompose(text)) {
+            if (ComposeFiles.isCompose(text)) {
                 kind = "compose";
                 findings.addAll(compose(text, named));
             } else {
                 kind = check(text, named, findings);
             }
-        } catch (TextException | CommandException e) {
+        } catch (TextException | DeployException e) {
             findings.add(Finding.parse(file, true, String.valueOf(e.getMessage())));
         }
         findings.sort(Comparator.comparing(Finding::file).thenComparingInt(Finding::line));
@@ -75,12 +76,12 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         Notes notes = Notes.collectingErrors();
         List<Finding> findings = new ArrayList<>();
         try {
-            Definition group = ImportCommand.group(context, withBase(text, named), variables, notes);
+            Definition group = ComposeImport.group(context, withBase(text, named), variables, notes);
             if (notes.errors().isEmpty()) {
                 // The cluster is not asked, because a deployment creates the secrets of the file.
-                findings.addAll(new DefinitionCheck(text.name(), group).run(Optional.empty()));
+                findings.addAll(new DefinitionCheck(group).run(Optional.empty()));
             }
-        } catch (CommandException e) {
+        } catch (DeployException e) {
             findings.add(Finding.parse(text.name(), true, String.valueOf(e.getMessage())));
         }
         notes.errors().forEach(error -> findings.add(Finding.parse(text.name(), true, error)));
@@ -127,12 +128,13 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         findings.addAll(warnings);
         List<Finding> found;
         try {
-            found = new DefinitionCheck(text.name(), definition.withFilesBeside(text.name())).run(cluster);
-        } catch (CommandException e) {
-            findings.add(Finding.parse(text.name(), true, String.valueOf(e.getMessage())));
-            found = new DefinitionCheck(text.name(), definition)
+            found = new DefinitionCheck(definition.withFilesBeside(text.name())).run(cluster);
+        } catch (DeployException e) {
+            findings.addAll(e.findings());
+            found = new DefinitionCheck(definition)
                     .run(cluster).stream()
-                            .filter(one -> !one.message().contains("names a local file"))
+                            .filter(one -> one.code() != Finding.Code.REFUSED
+                                    || !one.path().matches(".*/files\\([0-9]+\\)"))
                             .toList();
         }
         // A value is not known while its variable is not.
@@ -156,13 +158,11 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
     }
 
     private static boolean dependsOn(List<String> variables, Finding finding, List<String> lines) {
-        if (finding.line() < 1
-                || finding.line() > lines.size()
-                || finding.message().contains("unknown")) {
+        if (finding.line() < 1 || finding.line() > lines.size() || finding.code() == Finding.Code.UNKNOWN_FIELD) {
             return false;
         }
         // The rule for addresses does not quote its value.
-        String value = finding.message().contains("/uri: ") ? lines.get(finding.line() - 1) : finding.message();
+        String value = finding.path().endsWith("/uri") ? lines.get(finding.line() - 1) : finding.message();
         return variables.stream().anyMatch(name -> value.contains("${" + name + "}"));
     }
 

@@ -1,13 +1,13 @@
 package io.slipway.cli.validate;
 
-import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
-import io.slipway.cli.command.Finding;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.ClusterCheck;
-import io.slipway.cli.deploy.Variables;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.Finding;
+import io.slipway.definitions.file.ClusterCheck;
+import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.Variables;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.io.File;
@@ -141,7 +141,8 @@ public final class ValidateCommand extends ApiCommand {
                         .with("file", one.file())
                         .with("line", one.line())
                         .with("severity", one.error() ? "error" : "warning")
-                        .with("message", one.message()))
+                        .with("message", one.message())
+                        .with("code", one.code().text()))
                 .toList();
         return Json.object()
                 .with("valid", valid)

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.TransferWatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

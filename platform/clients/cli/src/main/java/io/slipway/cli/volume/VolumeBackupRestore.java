@@ -11,6 +11,8 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Node;
 import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.watch.TransferWatch;
 import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Retry;
 import java.time.Duration;
@@ -102,7 +104,7 @@ final class VolumeBackupRestore extends ApiCommand {
     private void attempt(DataVolume volume, List<String> failures, Runnable work) {
         try {
             work.run();
-        } catch (CommandException | ClientException e) {
+        } catch (CommandException | DeployException | ClientException e) {
             if (!lost) {
                 throw e;
             }

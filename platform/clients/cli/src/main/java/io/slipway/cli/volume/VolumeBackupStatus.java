@@ -1,6 +1,5 @@
 package io.slipway.cli.volume;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
@@ -8,6 +7,7 @@ import io.slipway.client.Backups;
 import io.slipway.client.Backups.DataVolume;
 import io.slipway.client.Backups.Snapshot;
 import io.slipway.client.Volumes;
+import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.Format;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package io.slipway.cli.volume;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
+import io.slipway.deploy.watch.Apps;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,11 +1,12 @@
 package io.slipway.cli.volume;
 
-import io.slipway.cli.app.Apps;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.TransferWatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

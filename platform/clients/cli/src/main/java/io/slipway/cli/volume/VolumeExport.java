@@ -6,6 +6,7 @@ import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.TransferWatch;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.io.OutputStream;

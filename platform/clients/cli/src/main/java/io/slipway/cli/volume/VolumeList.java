@@ -1,13 +1,13 @@
 package io.slipway.cli.volume;
 
-import io.slipway.cli.app.Apps;
-import io.slipway.cli.command.DataGuard;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.DataGuard;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

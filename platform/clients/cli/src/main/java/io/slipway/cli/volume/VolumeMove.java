@@ -6,6 +6,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.watch.TransferWatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -35,7 +35,14 @@ public final class MarathonApi implements HttpHandler {
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of(
-                    "scheduler", "/v2", ReleaseRoutes.RESOURCE, TimelineRoutes.RESOURCE, "/ping", "/metrics", "/help")
+                    "scheduler",
+                    "/v2",
+                    ReleaseRoutes.RESOURCE,
+                    TimelineRoutes.RESOURCE,
+                    TimelineRoutes.WORKLOADS,
+                    "/ping",
+                    "/metrics",
+                    "/help")
             .spelled(MarathonApi::spelled)
             .serves(AppRoutes.ROUTES)
             .serves(TaskRoutes.ROUTES)
@@ -62,6 +69,7 @@ public final class MarathonApi implements HttpHandler {
                     "/v2/plugins",
                     "/v2/pods",
                     TimelineRoutes.RESOURCE,
+                    TimelineRoutes.WORKLOADS,
                     ReleaseRoutes.RESOURCE);
 
     /** The same API below its path in DC/OS. Permissions and followers treat both paths alike; only metrics differ. */

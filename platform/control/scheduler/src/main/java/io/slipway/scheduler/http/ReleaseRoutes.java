@@ -114,7 +114,7 @@ final class ReleaseRoutes {
     }
 
     private CompletableFuture<HttpResponse> create(Call call) {
-        return release(call, wanted -> scheduler.release(wanted, call.options()));
+        return release(call, wanted -> scheduler.release(wanted, ExpectedVersion.options(call, wanted.ids())));
     }
 
     private CompletableFuture<HttpResponse> plan(Call call) {

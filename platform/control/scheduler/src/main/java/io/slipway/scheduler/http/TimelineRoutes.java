@@ -16,11 +16,15 @@ import io.slipway.scheduler.timeline.GroupTimeline;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /slipway/v1/groups}: the history and the rollback of a group as a whole. */
+/** The history of a group as a whole, and the rollbacks of groups, apps and pods. */
 record TimelineRoutes(SchedulerApi scheduler) {
     static final String RESOURCE = "/slipway/v1/groups";
+    static final String WORKLOADS = "/slipway/v1/workloads";
+    private static final String ONE = WORKLOADS + "/{id...}/rollback";
     private static final String GROUP = RESOURCE + "/{id...}";
-    private static final Parameter TO = Parameter.text("to", "A version of the group, or its beginning.");
+    private static final Parameter TO = Parameter.text("to", "A version, or its beginning.");
+    private static final Parameter WITHOUT_DATA =
+            Parameter.flag("withoutData", "Also go back to a version that lacks a volume.");
 
     static final Routes<TimelineRoutes> ROUTES = Routes.of(
             Route.of(
@@ -35,10 +39,9 @@ record TimelineRoutes(SchedulerApi scheduler) {
                             api.timeline(call).thenApplyAsync(line -> json(new GroupVersions(line.versions()))))),
             Route.of("planGroupRollback", "GET", GROUP + "/rollback", Need.VIEW, "Says what a rollback would change.")
                     .shows(Shows.OWN)
-                    .query(TO)
+                    .query(TO, WITHOUT_DATA)
                     .returns(200, GroupTimeline.GroupRollback.class)
-                    .by(Call.to(
-                            (api, call) -> api.timeline(call).thenApplyAsync(line -> json(line.rollback(to(call)))))),
+                    .by(Call.to(TimelineRoutes::plan)),
             Route.of(
                             "rollBackGroup",
                             "POST",
@@ -46,17 +49,41 @@ record TimelineRoutes(SchedulerApi scheduler) {
                             Need.CHANGE,
                             "Releases an earlier version of a group.")
                     .about(Call.ID)
-                    .query(TO, Call.FORCE)
+                    .query(TO, WITHOUT_DATA, Call.FORCE)
+                    .returns(201, ReleaseView.class)
+                    .by(Call.to(TimelineRoutes::rollBack)),
+            Route.of("planRollback", "GET", ONE, Need.VIEW, "Says what the rollback of an app or pod would change.")
+                    .shows(Shows.OWN)
+                    .query(TO, WITHOUT_DATA)
+                    .returns(200, GroupTimeline.GroupRollback.class)
+                    .by(Call.to(TimelineRoutes::plan)),
+            Route.of("rollBack", "POST", ONE, Need.CHANGE, "Releases an earlier version of an app or pod.")
+                    .about(Call.ID)
+                    .query(TO, WITHOUT_DATA, Call.FORCE)
                     .returns(201, ReleaseView.class)
                     .by(Call.to(TimelineRoutes::rollBack)));
 
     private record GroupVersions(List<GroupTimeline.GroupVersion> versions) {}
 
     private CompletableFuture<GroupTimeline> timeline(Call call) {
-        if (call.id().isRoot() || !Sight.of(call.request()).sees(call.id().toString())) {
-            throw ApiError.unknownGroup(call.id());
+        boolean single = !call.request().path().matches("/+slipway/+v1/+groups/.*");
+        ApiError unknown = single
+                ? new ApiError(404, "There is no app or pod " + call.id() + ".")
+                : ApiError.unknownGroup(call.id());
+        if (call.id().isRoot()
+                || !Sight.of(call.request()).sees(call.id().toString())
+                || scheduler.snapshot().root().runSpec(call.id()).isPresent() != single) {
+            throw unknown;
         }
         return scheduler.timeline(call.id());
+    }
+
+    private static GroupTimeline.GroupRollback rollback(GroupTimeline line, Call call) {
+        return line.rollback(to(call), call.flag("withoutData", false));
+    }
+
+    private CompletableFuture<HttpResponse> plan(Call call) {
+        return timeline(call).thenApplyAsync(line -> json(rollback(line, call)));
     }
 
     /** The version is required, because a repeated request would otherwise go back twice. */
@@ -68,7 +95,7 @@ record TimelineRoutes(SchedulerApi scheduler) {
                 .thenCompose(line -> scheduler.release(
                         new AppRequests()
                                 .release(Json.object()
-                                        .set("apps", line.rollback(to(call)).apps())),
+                                        .set("apps", rollback(line, call).apps())),
                         call.options()))
                 .thenApply(started -> new ReleaseRoutes(scheduler).answer(started));
     }

@@ -1,6 +1,8 @@
 package io.slipway.scheduler.timeline;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.definitions.DeployException;
+import io.slipway.definitions.comparison.VersionHistory;
 import io.slipway.http.paths.Tree;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,12 +23,14 @@ import java.util.stream.IntStream;
 
 /**
  * The versions of a group: the times at which its apps and pods were changed, other than by scaling. It is made from
- * their own versions, because the changes of other teams soon push a group out of the stored trees. Immutable.
+ * their own versions, because the changes of other teams soon push a group out of the stored trees. One app or pod has
+ * a timeline too. Immutable.
  */
 public final class GroupTimeline {
     private static final int VERSIONS_MAX = 100;
 
     private final PathId group;
+    private final boolean single;
     private final List<MemberHistory> members;
     private final List<Instant> times;
     private final Predicate<String> hasSecret;
@@ -54,15 +59,19 @@ public final class GroupTimeline {
     /**
      * Reads the core, on its thread.
      *
-     * @throws ApiError 404 if there is no such group
+     * @throws ApiError 404 if there is no such group, app or pod
      */
     public GroupTimeline(SchedulerCore core, PathId group, Predicate<String> hasSecret) {
         this.group = group;
         this.hasSecret = hasSecret;
-        this.members = core.root()
-                .group(group)
-                .orElseThrow(() -> ApiError.unknownGroup(group))
-                .allRunSpecs()
+        Optional<RunSpec> only = core.root().runSpec(group);
+        this.single = only.isPresent();
+        this.members = (single
+                        ? only.stream()
+                        : core.root()
+                                .group(group)
+                                .orElseThrow(() -> ApiError.unknownGroup(group))
+                                .allRunSpecs())
                 .map(spec -> MemberHistory.of(core, spec))
                 .toList();
         this.times = members.stream()
@@ -99,10 +108,14 @@ public final class GroupTimeline {
      * Plans a rollback. It removes nothing, and has no jobs.
      *
      * @param to a version or its beginning; empty for the one before the present
+     * @param withoutData whether a member may return to a version that lacks one of its volumes
      * @throws ApiError 422 if that is not one version, 409 if there is nothing to go back to or a secret is missing
      */
-    public GroupRollback rollback(String to) {
-        Instant time = to.isEmpty() ? previous() : named(to);
+    public GroupRollback rollback(String to, boolean withoutData) {
+        if (single) {
+            return rollback(members.get(0), to, withoutData);
+        }
+        Instant time = to.isEmpty() ? previous(withoutData) : named(to);
         List<MemberChange> changes = new ArrayList<>();
         List<KeptMember> kept = new ArrayList<>();
         List<RunSpec> specs = new ArrayList<>();
@@ -110,13 +123,17 @@ public final class GroupTimeline {
             Revision earlier = member.at(time).orElse(null);
             if (earlier == null) {
                 kept.add(new KeptMember(member.id(), "it has no stored version from that time"));
-            } else if (member.returnsTo(earlier)) {
+            } else if (member.returnsTo(earlier, withoutData)) {
                 requireSecrets(earlier.spec());
                 changes.add(new MemberChange(member.id(), false, earlier.differences(member.present())));
-                specs.add(
-                        earlier.spec().withInstances(instances(member.present().spec(), earlier.spec())));
+                specs.add(earlier.spec()
+                        .withInstances(instances(
+                                member.present().spec(),
+                                earlier.spec(),
+                                earlier.spec().instances())));
             } else if (!earlier.runsSameAs(member.present())) {
-                kept.add(new KeptMember(member.id(), member.obstacle(earlier).orElseThrow()));
+                kept.add(new KeptMember(
+                        member.id(), member.obstacle(earlier, withoutData).orElseThrow()));
             }
         }
         if (specs.isEmpty()) {
@@ -131,11 +148,45 @@ public final class GroupTimeline {
         return new GroupRollback(Timestamps.format(time), changes, kept, Json.array(specs, RunSpecJson::write));
     }
 
-    /** The number of a version that is on every node says only whether it runs. */
-    private static int instances(RunSpec present, RunSpec earlier) {
+    /** Its user has named it, so it can return to any stored version, and runs again if it has ended. */
+    private GroupRollback rollback(MemberHistory member, String to, boolean withoutData) {
+        RunSpec present = member.present().spec();
+        RunSpec spec = target(member.versions(), to);
+        Revision earlier = new Revision(spec.version(), Optional.empty(), spec, Map.of());
+        member.lostData(earlier).filter(any -> !withoutData).ifPresent(why -> {
+            throw new ApiError(
+                    409,
+                    group + " stays as it is, because " + why
+                            + ". Choose another version, or add --without-data; the data then stays on its node.");
+        });
+        requireSecrets(spec);
+        int instances = present.instances() == 0 ? 0 : instances(present, spec, member.instances());
+        return new GroupRollback(
+                Timestamps.format(spec.version()),
+                List.of(new MemberChange(member.id(), false, earlier.differences(member.present()))),
+                List.of(),
+                Json.array(List.of(spec.withInstances(instances)), RunSpecJson::write));
+    }
+
+    private static RunSpec target(List<RunSpec> versions, String to) {
+        VersionHistory history =
+                new VersionHistory(versions.stream().map(Revision::written).toList());
+        try {
+            return versions.get(history.versions().indexOf(history.target(to)));
+        } catch (DeployException e) {
+            throw new ApiError(e.code() == DeployException.Code.INVALID ? 422 : 409, e.getMessage());
+        }
+    }
+
+    /**
+     * The number of a version that is on every node says only whether it runs.
+     *
+     * @param otherwise the number if only the present version is on every node
+     */
+    private static int instances(RunSpec present, RunSpec earlier, int otherwise) {
         return earlier.scheduling().everyNode()
                 ? Math.min(1, present.instances())
-                : present.isOnEveryNode() ? Math.max(1, earlier.instances()) : present.instances();
+                : present.isOnEveryNode() ? Math.max(1, otherwise) : present.instances();
     }
 
     private void requireSecrets(RunSpec earlier) {
@@ -153,9 +204,9 @@ public final class GroupTimeline {
      * The version before the group first ran what it runs now, so that two rollbacks go back two versions. If the last
      * change has only touched what a rollback keeps, no older change is undone in its place.
      */
-    private Instant previous() {
+    private Instant previous(boolean withoutData) {
         if (times.size() > 1
-                && runsAsAt(times.get(1))
+                && runsAsAt(times.get(1), withoutData)
                 && members.stream()
                         .anyMatch(one -> one.at(times.get(1))
                                 .filter(one.present()::runsSameAs)
@@ -163,7 +214,7 @@ public final class GroupTimeline {
             return times.get(1);
         }
         int first = IntStream.range(0, times.size())
-                .filter(i -> runsAsAt(times.get(i)))
+                .filter(i -> runsAsAt(times.get(i), withoutData))
                 .max()
                 .orElse(0);
         if (first + 1 >= times.size()) {
@@ -172,8 +223,8 @@ public final class GroupTimeline {
         return times.get(first + 1);
     }
 
-    private boolean runsAsAt(Instant time) {
-        return members.stream().noneMatch(one -> one.returnsTo(one.atOrOldest(time)));
+    private boolean runsAsAt(Instant time, boolean withoutData) {
+        return members.stream().noneMatch(one -> one.returnsTo(one.atOrOldest(time), withoutData));
     }
 
     private Instant named(String beginning) {

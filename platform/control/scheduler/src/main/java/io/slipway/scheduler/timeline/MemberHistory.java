@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The past of one app or pod of a group.
+ * The past of one app or pod.
  *
+ * @param versions all that are stored, newest first
+ * @param instances the number of those that exist
  * @param revisions newest first; at least one
  * @param ended whether its instances have run to their end
  */
-record MemberHistory(List<Revision> revisions, boolean ended) {
+record MemberHistory(List<RunSpec> versions, List<Revision> revisions, boolean ended, int instances) {
     static MemberHistory of(SchedulerCore core, RunSpec present) {
         List<RunSpec> stored = core.trees().versions(present.id());
         List<RunSpec> versions = stored.isEmpty() ? List.of(present) : stored;
@@ -35,7 +37,11 @@ record MemberHistory(List<Revision> revisions, boolean ended) {
                 newest = i + 1;
             }
         }
-        return new MemberHistory(revisions, Endings.count(present, core.instances(present.id())) > 0);
+        return new MemberHistory(
+                versions,
+                revisions,
+                Endings.count(present, core.instances(present.id())) > 0,
+                core.instances(present.id()).size());
     }
 
     String id() {
@@ -56,15 +62,20 @@ record MemberHistory(List<Revision> revisions, boolean ended) {
     }
 
     /** Whether a rollback would replace what it runs by this revision. */
-    boolean returnsTo(Revision earlier) {
-        return !earlier.runsSameAs(present()) && obstacle(earlier).isEmpty();
+    boolean returnsTo(Revision earlier, boolean withoutData) {
+        return !earlier.runsSameAs(present()) && obstacle(earlier, withoutData).isEmpty();
     }
 
     /** Why it keeps its present version in a rollback. */
-    Optional<String> obstacle(Revision earlier) {
+    Optional<String> obstacle(Revision earlier, boolean withoutData) {
         if (ended) {
             return Optional.of("it has ended, and its earlier version would run again");
         }
+        return lostData(earlier).filter(any -> !withoutData);
+    }
+
+    /** In words, the first volume that it has and this revision lacks. */
+    Optional<String> lostData(Revision earlier) {
         Set<String> kept = earlier.data();
         return present().data().stream()
                 .filter(one -> !kept.contains(one))

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.timeline;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.json.Json;
+import io.slipway.definitions.comparison.Difference;
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
@@ -33,16 +34,21 @@ record Revision(Instant since, Optional<String> commit, RunSpec spec, Map<String
 
     /** The names of the fields that differ. Their values may be passwords. */
     List<String> differences(Revision other) {
-        ObjectNode own = RunSpecJson.write(spec);
-        ObjectNode theirs = RunSpecJson.write(other.spec);
-        Set<String> names = new TreeSet<>();
-        own.fieldNames().forEachRemaining(names::add);
-        theirs.fieldNames().forEachRemaining(names::add);
-        names.removeIf(name -> OF_SCALING.contains(name) || own.path(name).equals(theirs.path(name)));
+        Json own = written(spec);
+        Json theirs = written(other.spec);
+        Set<String> names = new TreeSet<>(own.fields().keySet());
+        names.addAll(theirs.fields().keySet());
+        names.removeIf(name -> OF_SCALING.contains(name)
+                || Difference.between(own.get(name), theirs.get(name)).isEmpty());
         if (hasOtherImage(other) || !spec.images().equals(other.spec.images())) {
             names.add("image");
         }
         return List.copyOf(names);
+    }
+
+    /** As the API has it. */
+    static Json written(RunSpec spec) {
+        return Json.parse(RunSpecJson.write(spec).toString());
     }
 
     /** The volumes and host paths in which it keeps data. */

@@ -5,6 +5,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.RetryResponses;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
@@ -21,10 +22,8 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.health.Problem;
-import io.slipway.runtime.loop.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -72,7 +71,9 @@ public final class DataBackupsApi implements HttpHandler {
             Component.of("volume-backups", PATH).serves(ROUTES).measured("/system/v1");
 
     private final VolumeBackups backups;
-    private final Router router = ROUTES.router(this);
+    private final Router router = ROUTES.router(this)
+            .onFailure(NotLeadingException.class, RetryResponses::unavailable)
+            .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
 
     private record Coverage(Boolean volumes) {}
 
@@ -85,25 +86,8 @@ public final class DataBackupsApi implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        return CompletableFuture.completedStage(request)
-                .thenCompose(router::handle)
-                .<HttpResponse>thenApply(response -> response)
-                .exceptionally(DataBackupsApi::failed);
-    }
-
-    /** The response to a refusal, or to a master that cannot answer. Other failures are thrown again. */
-    public static HttpResponse failed(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        if (cause instanceof ApiError error) {
-            return HttpResponse.json(error.status(), Json.bytes(error.body()));
-        }
-        if (cause instanceof NotLeadingException || cause instanceof RejectedExecutionException) {
-            HttpResponse.Full later =
-                    HttpResponse.message(503, "This master cannot answer now: " + cause.getMessage() + ". Try again.");
-            return later.withHeaders(later.headers().with("Retry-After", "1"));
-        }
-        throw new CompletionException(cause);
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
     }
 
     private static PathId app(HttpRequest request) {

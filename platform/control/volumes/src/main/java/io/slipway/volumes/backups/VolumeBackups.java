@@ -4,7 +4,6 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.replication.Decision;
-import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -220,8 +219,7 @@ public final class VolumeBackups {
                         .filter(one -> one.title().app().equals(app))
                         .orElseThrow(() -> new ApiError(
                                 404,
-                                app + " has no volume '" + origin
-                                        + "'; 'slipway backup volume status' lists them"))));
+                                app + " has no volume '" + origin + "'; 'slipway backup volume status' lists them"))));
     }
 
     private CompletableFuture<Stored> find(History volume) {
@@ -389,11 +387,6 @@ public final class VolumeBackups {
             leading = false;
             unable = List.of();
             check();
-        }
-
-        @Override
-        public void failed(LogException cause) {
-            following();
         }
     }
 }

@@ -128,7 +128,8 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
                                     "volume-backup-old",
                                     name,
                                     backup + " was due at " + since.truncatedTo(ChronoUnit.SECONDS),
-                                    "slipway backup volume status " + one.title().app())
+                                    "slipway backup volume status "
+                                            + one.title().app())
                             .withSince(since.plus(OVERDUE_MAX))));
             own.forEach(problem ->
                     all.add(problem.withPart(one.origin()).withPath(one.title().app())));

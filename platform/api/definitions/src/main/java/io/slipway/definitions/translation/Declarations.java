@@ -1,0 +1,53 @@
+package io.slipway.definitions.translation;
+
+import io.slipway.client.json.Json;
+import io.slipway.marathonapi.catalogue.Field;
+import io.slipway.marathonapi.catalogue.Shape;
+import io.slipway.yaml.Yaml;
+import io.slipway.yaml.YamlJson;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A file of an applied folder that has no app, pod, group or job. Pure.
+ *
+ * @param json without units
+ */
+public record Declarations(Json json, List<Fault> faults) {
+    /** Its object in the catalogue. */
+    public static final Shape.Struct SHAPE = new Shape.Struct("Declarations");
+
+    /** Whether a file with these top-level fields is one. Compose files also have volumes and secrets. */
+    public static boolean areIn(Set<String> fields) {
+        return Collections.disjoint(fields, Set.of("id", "services", "include", "sops", "cmd", "image", "container"))
+                && !Collections.disjoint(fields, SHAPE.fields().keySet());
+    }
+
+    /** Checks one. */
+    public static Declarations of(Json written) {
+        List<Fault> faults = new ArrayList<>();
+        return new Declarations(new FieldCheck(faults).check(written, SHAPE), faults);
+    }
+
+    /** Reads YAML, in which text needs no quotes where the catalogue expects text. */
+    public static Json read(Yaml yaml) {
+        return Json.parse(YamlJson.write(typed(yaml, SHAPE), Set.of()));
+    }
+
+    private static Yaml typed(Yaml value, Shape shape) {
+        if (shape instanceof Shape.Struct struct && (value.isMap() || value.isNull())) {
+            Map<String, Field> known = struct.fields();
+            return value.mapFields((name, inner) -> known.containsKey(name) && !inner.isNull()
+                    ? typed(inner, known.get(name).shape())
+                    : inner);
+        } else if (shape instanceof Shape.MapOf map && value.isMap()) {
+            return value.mapFields((name, inner) -> typed(inner, map.value()));
+        } else if (shape instanceof Shape.ListOf list && (value.isList() || value.isNull())) {
+            return value.mapItems(item -> typed(item, list.item()));
+        }
+        return shape == Shape.Plain.TEXT && value.isScalar() ? value.withText(value.text()) : value;
+    }
+}

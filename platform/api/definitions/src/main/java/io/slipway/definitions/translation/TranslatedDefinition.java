@@ -1,0 +1,88 @@
+package io.slipway.definitions.translation;
+
+import io.slipway.client.json.Json;
+import io.slipway.marathonapi.catalogue.Labels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What a definition in a file stands for. Pure.
+ *
+ * @param json as the API takes it, if it {@link #isTranslated}
+ * @param release the policy for {@code deploy}, with its times in seconds; may be missing
+ * @param origins for each value that the file does not have, the short field that it comes from
+ */
+public record TranslatedDefinition(
+        Kind kind, Json written, Json json, Json release, List<Fault> faults, Map<FieldPath, FieldPath> origins) {
+    static final String RELEASE = "release";
+
+    /** Checks and translates it. */
+    public static TranslatedDefinition of(Json written, Kind kind) {
+        List<Fault> faults = new ArrayList<>();
+        Draft draft = new Draft(new FieldCheck(faults).check(written, kind.shape()), faults);
+        FieldPath policy = FieldPath.ROOT.below(RELEASE);
+        Json release = kind != Kind.JOB && draft.get(policy).isObject() ? draft.take(policy) : Json.MISSING;
+        for (Member member : Member.of(written, kind)) {
+            new ShortForm(draft, member).translate();
+            FieldPath labels = member.path().below("labels");
+            Labels.beyond(
+                            ports(draft.get(member.path()), member.kind()),
+                            draft.get(labels).fields().keySet())
+                    .forEach(mistake -> faults.add(Fault.of(labels, mistake)));
+        }
+        return new TranslatedDefinition(
+                kind, written, draft.get(FieldPath.ROOT), release, List.copyOf(faults), draft.origins());
+    }
+
+    private static int ports(Json json, Kind kind) {
+        if (kind != Kind.APP) {
+            return json.get("containers").items().stream()
+                    .mapToInt(one -> one.get("endpoints").items().size())
+                    .sum();
+        }
+        return Stream.of(
+                        json.get("ports"),
+                        json.get("portDefinitions"),
+                        json.at("container", "portMappings"),
+                        json.at("container", "docker", "portMappings"),
+                        json.at("ipAddress", "discovery", "ports"))
+                .filter(Json::isArray)
+                .mapToInt(ports -> ports.items().size())
+                .max()
+                .orElse(1);
+    }
+
+    /** Its apps, pods or job. */
+    public List<Member> members() {
+        return Member.of(written, kind);
+    }
+
+    /** Whether {@link #json} is complete. */
+    public boolean isTranslated() {
+        return faults.stream().noneMatch(Fault::preventsTranslation);
+    }
+
+    /** Whether the file has short fields or units, which files for Marathon and Slipway 0.2.0 do not. */
+    boolean isShort() {
+        return !origins.isEmpty()
+                || !release.isMissing()
+                || json.fields().entrySet().stream()
+                        .anyMatch(field -> !field.getValue().equals(written.get(field.getKey())));
+    }
+
+    /** Converts a path in {@link #json} to that in the file. */
+    public String origin(String path) {
+        return origins.entrySet().stream()
+                .filter(added -> isWithin(path, added.getKey().toString()))
+                .map(added -> added.getValue().toString())
+                .findFirst()
+                .orElse(path);
+    }
+
+    /** Whether a path such as {@code /a(0)/b} is another one, or lies below it. */
+    public static boolean isWithin(String path, String other) {
+        return path.equals(other) || path.startsWith(other + "/") || path.startsWith(other + "(");
+    }
+}

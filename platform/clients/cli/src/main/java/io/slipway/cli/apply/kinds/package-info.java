@@ -1,5 +1,0 @@
-/** For each kind of object: how it is read, compared, written and removed. */
-@NullMarked
-package io.slipway.cli.apply.kinds;
-
-import org.jspecify.annotations.NullMarked;

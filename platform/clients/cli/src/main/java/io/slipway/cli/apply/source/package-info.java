@@ -1,5 +1,0 @@
-/** Reads and checks the files of a folder. It asks no cluster. */
-@NullMarked
-package io.slipway.cli.apply.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks the definitions in users' files against the catalogue, and translates their short form. */
-@NullMarked
-package io.slipway.cli.definition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,187 @@
+package io.slipway.deploy.apply;
+
+import io.slipway.client.Folders;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.translation.Member;
+import io.slipway.deploy.apply.kinds.Cluster;
+import io.slipway.deploy.apply.kinds.Step;
+import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.Source;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the masters have recorded about a folder and the others, and its changes. Not thread-safe. */
+final class Records {
+    private final SlipwayClient client;
+    private final Cluster cluster;
+    private final Source source;
+    private final Json terms;
+    private final Optional<PreviewTerms> preview;
+    private final Map<String, Folders.Folder> owners = new HashMap<>();
+    private List<Folders.Item> own = List.of();
+    private boolean unfinished = true;
+
+    /** Reads nothing yet. */
+    Records(
+            SlipwayClient client,
+            Cluster cluster,
+            Source source,
+            BuildInfo build,
+            Optional<PreviewTerms> preview,
+            boolean takeOver) {
+        this.client = client;
+        this.cluster = cluster;
+        this.source = source;
+        this.preview = preview;
+        this.terms = Json.object()
+                .with("commit", build.commit().map(Json::of).orElse(Json.MISSING))
+                .with("buildUrl", build.buildUrl().map(Json::of).orElse(Json.MISSING))
+                .with("preview", preview.map(PreviewTerms::sent).orElse(Json.MISSING))
+                .with("takeOver", takeOver);
+    }
+
+    Source source() {
+        return source;
+    }
+
+    Optional<PreviewTerms> preview() {
+        return preview;
+    }
+
+    /** Returns this folder, if it was applied before. With {@code check} its objects have their states. */
+    Optional<Folders.Folder> read(boolean check) {
+        List<Folders.Folder> all = new FolderList(client).at("/", check);
+        cluster.remember(all);
+        all.forEach(folder -> folder.objects().forEach(item -> owners.put(item.kind() + " " + item.id(), folder)));
+        Optional<Folders.Folder> folder = all.stream().filter(this::isThis).findFirst();
+        own = folder.map(Folders.Folder::objects).orElse(List.of());
+        return folder;
+    }
+
+    private boolean isThis(Folders.Folder folder) {
+        return folder.name().equals(source.name()) && folder.path().equals(source.path());
+    }
+
+    /** The objects that this folder had. */
+    List<Folders.Item> own() {
+        return own;
+    }
+
+    /** An object of another folder at or below a path, in words. */
+    Optional<String> foreignAt(String path) {
+        return owners.entrySet().stream()
+                .filter(one -> !isThis(one.getValue()))
+                .filter(one -> Source.isWithin(Member.resolved("/", one.getKey().split(" ", 2)[1]), path)
+                        || Source.isWithin(one.getValue().path(), path))
+                .map(one -> "the folder '" + one.getValue().name() + "' has the " + one.getKey())
+                .sorted()
+                .findFirst();
+    }
+
+    /** The folder that keeps this one from applying an object. */
+    Optional<Folders.Folder> otherOwner(Declared object) {
+        return Optional.ofNullable(owners.get(object.key()))
+                .filter(folder -> !isThis(folder)
+                        && !object.isForeign()
+                        && !terms.get("takeOver").flag(false));
+    }
+
+    /** Has the masters check the folder and the objects that it would claim, without recording them. */
+    void check(Plan plan) {
+        send(claims(plan), List.of(), true);
+    }
+
+    /** Claims the objects that will change, and records those that are as described already. It renews a preview. */
+    void begin(Plan plan) {
+        send(
+                claims(plan),
+                plan.leftovers().stream()
+                        .filter(one -> one.fate() == Leftover.Fate.FORGET)
+                        .toList(),
+                false);
+    }
+
+    private List<Json> claims(Plan plan) {
+        List<Json> items = new ArrayList<>();
+        for (Step step : plan.steps()) {
+            boolean settled = step.action() == Step.Action.NONE && step.compared();
+            if (!step.object().isForeign() && !(settled && isRecorded(step.object()))) {
+                items.add(item(step.object(), settled));
+            }
+        }
+        return items;
+    }
+
+    private boolean isRecorded(Declared object) {
+        return Optional.ofNullable(owners.get(object.key()))
+                .filter(this::isThis)
+                .flatMap(any -> cluster.recorded(object.key()))
+                .filter(item -> item.digest().equals(object.digest())
+                        && item.file().equals(object.file().name())
+                        && item.notes().equals(cluster.notes(object.key()))
+                        && !item.state().matches("changed|applying"))
+                .isPresent();
+    }
+
+    /** Before they exist, so that an interrupted run still knows that it has created them. */
+    void creating(List<Step> steps) {
+        List<Json> items = steps.stream()
+                .filter(step -> step.action() == Step.Action.CREATE)
+                .map(step -> item(step.object(), false).with("created", true))
+                .toList();
+        if (!items.isEmpty()) {
+            send(items, List.of(), false);
+        }
+    }
+
+    /** Records objects that are now as described. It renews a preview. */
+    void applied(List<Step> steps) {
+        send(
+                steps.stream()
+                        .map(Step::object)
+                        .filter(one -> !one.isForeign())
+                        .map(one -> item(one, true))
+                        .toList(),
+                List.of(),
+                false);
+    }
+
+    /** Records that the run has succeeded. It renews a preview. */
+    void finished() {
+        unfinished = false;
+        send(List.of(), List.of(), false);
+    }
+
+    void removed(Leftover leftover) {
+        send(List.of(), List.of(leftover), false);
+    }
+
+    private Json item(Declared object, boolean applied) {
+        Json item = key(object.type().word(), object.id())
+                .with("file", object.file().name());
+        return applied ? item.with("digest", object.digest()).with("notes", cluster.notes(object.key())) : item;
+    }
+
+    private static Json key(String kind, String id) {
+        return Json.object().with("kind", kind).with("id", id);
+    }
+
+    private void send(List<Json> items, List<Leftover> dropped, boolean dryRun) {
+        List<Json> keys = dropped.stream()
+                .map(one -> key(one.item().kind(), one.item().id()))
+                .toList();
+        client.folders()
+                .record(
+                        source.path(),
+                        source.name(),
+                        terms.with("unfinished", unfinished)
+                                .with("objects", Json.array(items))
+                                .with("drop", Json.array(keys)),
+                        dryRun);
+    }
+}

@@ -1,0 +1,121 @@
+package io.slipway.deploy.apply.kinds;
+
+import io.slipway.backups.file.BackupException;
+import io.slipway.backups.file.BackupKey;
+import io.slipway.backups.file.SealingKey;
+import io.slipway.client.json.Json;
+import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.ObjectType;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The schedule of backups. */
+final class BackupKind extends ObjectKind {
+    private static final String CREDENTIALS = "s3CredentialsSecret";
+
+    private final WriteOnly hidden;
+
+    BackupKind(Cluster cluster) {
+        super(ObjectType.BACKUPS, cluster);
+        hidden = new WriteOnly(cluster, List.of(CREDENTIALS), List.of("s3Ca"));
+    }
+
+    @Override
+    Map<String, Json> read() {
+        Json schedule = client.backups().status().get("schedule");
+        if (!schedule.isObject()) {
+            return Map.of();
+        }
+        Json form = only(schedule, "to", "key", "cron", "keep", "keepDays", "s3Endpoint", "s3Region")
+                .with("timezone", schedule.get("zone"))
+                .with("volumes", client.backups().data("/").volumesOn());
+        return Map.of(ObjectType.SCHEDULE, hidden.present(ObjectType.BACKUPS.key(ObjectType.SCHEDULE), form));
+    }
+
+    @Override
+    Json wanted(Declared object, Json present) {
+        Optional<String> key = key(object).map(SealingKey::id);
+        if (key.isEmpty() && present.isMissing()) {
+            throw object.wrong("the first schedule needs its key; copy it to the path in 'keyFile', or create one"
+                    + " with 'slipway backup schedule --to LOCATION --key-file FILE'");
+        }
+        if (key.isPresent() && !present.get("key").text(key.get()).equals(key.get())) {
+            throw object.wrong("backups have the key " + present.get("key").text("") + ", but 'keyFile' has "
+                    + key.get() + "; name the right file, or run 'slipway backup schedule --change-key'");
+        }
+        Json file = Defaults.added(object.json(), "DeclaredBackups");
+        Json form = only(file, "cron", "timezone", "keep", "keepDays", "volumes", "s3Endpoint")
+                .with("to", file.get("to").text("").replaceFirst("(?<=.)/+$", ""))
+                .with("s3Region", orPresent(object, present, "s3Region"))
+                .with("key", key.map(Json::of).orElse(present.get("key")));
+        return hidden.wanted(object, form);
+    }
+
+    private static Optional<SealingKey> key(Declared object) {
+        try {
+            return object.json()
+                    .get("keyFile")
+                    .text()
+                    .map(object::beside)
+                    .filter(Files::exists)
+                    .map(file -> BackupKey.read(file).sealing());
+        } catch (BackupException e) {
+            throw object.wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    void write(Step step) {
+        Json after = step.after();
+        // The masters drop the key and the authority of S3 when the service changes.
+        Step sent = step.changes("s3Endpoint") ? Step.between(step.object(), Json.MISSING, after) : step;
+        client.backups()
+                .schedule(only(after, "to", "cron", "keep", "keepDays", "s3Endpoint", "s3Region")
+                        .with("zone", after.get("timezone"))
+                        .with(
+                                "key",
+                                key(step.object())
+                                        .map(key -> Json.of(key.hex()))
+                                        .orElse(Json.MISSING))
+                        .with("s3Credentials", hidden.sent(sent, CREDENTIALS))
+                        .with("s3Ca", hidden.sent(sent, "s3Ca")));
+        hidden.remember(step);
+        if (after.get("volumes").flag(false) != step.before().get("volumes").flag(false)) {
+            client.backups().coverVolumes(after.get("volumes").flag(false)).forEach(cluster::warn);
+        }
+    }
+
+    @Override
+    public List<String> mentions(Declared object) {
+        return hidden.mentions(object);
+    }
+
+    @Override
+    public Map<String, Json> export() {
+        Map<String, Json> all = new TreeMap<>(all());
+        all.replaceAll((id, schedule) -> {
+            cluster.warn("on another cluster, the schedule of backups needs its key in backup.key");
+            return hidden.exported(schedule).with("key", Json.MISSING).with("keyFile", "backup.key");
+        });
+        return all;
+    }
+
+    @Override
+    public void remove(String id, boolean wipe) {
+        client.backups().switchOff();
+    }
+
+    /** Without backups, data is only one failure away from its loss. */
+    @Override
+    public boolean isData() {
+        return true;
+    }
+
+    @Override
+    public String path(String id, Json json) {
+        return "/";
+    }
+}

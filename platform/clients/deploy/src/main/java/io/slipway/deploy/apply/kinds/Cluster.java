@@ -1,0 +1,272 @@
+package io.slipway.deploy.apply.kinds;
+
+import io.slipway.client.App;
+import io.slipway.client.Change;
+import io.slipway.client.ClientException;
+import io.slipway.client.Deployment;
+import io.slipway.client.Folders;
+import io.slipway.client.Secret;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Team;
+import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.Caller;
+import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.ObjectType;
+import io.slipway.deploy.apply.source.Source;
+import io.slipway.deploy.release.Releaser;
+import io.slipway.deploy.watch.DataGuard;
+import io.slipway.deploy.watch.RequestErrors;
+import io.slipway.deploy.watch.Rollout;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cluster as one command sees it. Each list is read once, until {@link #refresh}. Not thread-safe. */
+public final class Cluster {
+    final Caller caller;
+    final SlipwayClient client;
+    final Releaser releaser;
+    final Source source;
+    final boolean prunes;
+    final Reads reads;
+
+    /** The secrets that are still to get a new value. */
+    final Set<String> changing = new HashSet<>();
+
+    /** The apps and pods that have left the files, and whether this run removes them. */
+    final Map<String, Boolean> left = new TreeMap<>();
+
+    private final Set<String> declared;
+    private final Supplier<NavigableMap<String, App>> apps;
+    private final Supplier<List<String>> teams;
+    private final Supplier<Boolean> logins;
+    private final Supplier<Map<String, Secret>> secrets;
+    private final Supplier<Map<String, String>> deployments;
+    private final Map<String, Folders.Item> recorded = new HashMap<>();
+    private final Map<String, Json> notes = new HashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean awaitsRights;
+
+    /**
+     * Reads nothing yet.
+     *
+     * @param releaser has the caller and the client
+     * @param prunes whether what has left the files is removed
+     */
+    public Cluster(Releaser releaser, Source source, boolean prunes) {
+        this.caller = releaser.caller();
+        this.client = releaser.client();
+        this.releaser = releaser;
+        this.source = source;
+        this.prunes = prunes;
+        this.declared = source.objects().stream().map(Declared::key).collect(Collectors.toSet());
+        this.reads = new Reads(releaser);
+        this.apps = reads.of(this::readApps);
+        this.teams =
+                reads.of(() -> client.teams().list().stream().map(Team::name).toList());
+        this.logins = reads.of(() -> client.hasFeature("auth"));
+        this.secrets = reads.of(this::readSecrets);
+        this.deployments = reads.of(this::readDeployments);
+    }
+
+    /** The same cluster for other files, with nothing read or recorded. */
+    public Cluster with(Source other) {
+        return new Cluster(releaser, other, prunes);
+    }
+
+    /** Takes what the masters have recorded about objects. */
+    public void remember(List<Folders.Folder> folders) {
+        folders.forEach(folder -> folder.objects().forEach(one -> recorded.put(one.kind() + " " + one.id(), one)));
+    }
+
+    /** What an earlier run has recorded, by {@link Declared#key}. */
+    public Optional<Folders.Item> recorded(String key) {
+        return Optional.ofNullable(recorded.get(key));
+    }
+
+    /** What is to be remembered about an object, because the cluster does not return it. */
+    public Json notes(String key) {
+        return notes.getOrDefault(key, recorded(key).map(Folders.Item::notes).orElse(Json.object()));
+    }
+
+    void note(String key, String name, String value) {
+        notes.put(key, notes(key).with(name, value.isEmpty() ? Json.MISSING : Json.of(value)));
+    }
+
+    /** Whether it is described as it was when it was last applied. */
+    boolean isAsApplied(Declared object) {
+        return recorded(object.key())
+                .filter(item -> item.digest().equals(object.digest()))
+                .isPresent();
+    }
+
+    /** Adds a warning that concerns no single step. */
+    public void warn(String text) {
+        warnings.add(text);
+    }
+
+    /** The message for a failed request, with its details and what to do next. */
+    public String explained(ClientException failure) {
+        return RequestErrors.of(failure, releaser.url());
+    }
+
+    /** All warnings so far. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Says that an app or pod has left the files. */
+    public void hasLeft(String id, boolean removed) {
+        left.put(id, removed);
+    }
+
+    /** Says whether a team or a policy of the folder is still to be applied. */
+    public void awaitRights(boolean pending) {
+        awaitsRights = pending;
+    }
+
+    boolean awaitsRights() {
+        return awaitsRights;
+    }
+
+    /** Drops all that was read. */
+    public void refresh() {
+        reads.drop();
+    }
+
+    /** All apps and pods, by id. */
+    NavigableMap<String, App> apps() {
+        return apps.get();
+    }
+
+    private NavigableMap<String, App> readApps() {
+        NavigableMap<String, App> all = new TreeMap<>();
+        client.apps().list().forEach(app -> all.put(app.id(), app));
+        client.pods()
+                .list()
+                .forEach(pod -> all.put(pod.id(), new App(pod.definition().with("instances", pod.wanted()))));
+        return all;
+    }
+
+    /** The ids of the apps and pods at or below a path. */
+    List<String> appsAt(String path) {
+        return apps().subMap(path, path + "0").keySet().stream()
+                .filter(id -> Source.isWithin(id, path))
+                .toList();
+    }
+
+    List<String> teams() {
+        return teams.get();
+    }
+
+    /** Whether a team exists, or will when the folder is applied. */
+    boolean expectsTeam(String name) {
+        return declares(ObjectType.TEAM.key(name)) || teams().contains(name);
+    }
+
+    boolean hasLogins() {
+        return logins.get();
+    }
+
+    boolean declares(String key) {
+        return declared.contains(key);
+    }
+
+    /** By path, without values. */
+    Map<String, Secret> secrets() {
+        return secrets.get();
+    }
+
+    private Map<String, Secret> readSecrets() {
+        Map<String, Secret> all = new TreeMap<>();
+        client.secrets().describeAll("").forEach(secret -> all.put(secret.path(), secret));
+        return all;
+    }
+
+    /** Throws unless a secret that an object names exists, or will. Packages make those below their paths. */
+    void requireSecret(Declared object, String written) {
+        String path = written.replaceFirst("^/", "");
+        boolean expected = path.isEmpty()
+                || declares(ObjectType.SECRET.key(path))
+                || secrets().containsKey(path)
+                || Stream.concat(source.of(ObjectType.PACKAGE), source.of(ObjectType.COMPOSE))
+                        .anyMatch(one -> Source.isWithin("/" + path, one.id()))
+                || source.of(ObjectType.USER)
+                        .anyMatch(user -> UserKind.secret(user).equals(path));
+        if (!expected) {
+            throw object.wrong("there is no secret '" + path + "'; add it to 'secrets', or create it");
+        }
+    }
+
+    /** The value of a secret; empty for an empty path. */
+    String value(String secret) {
+        return secret.isEmpty()
+                ? ""
+                : client.secrets()
+                        .find(secret)
+                        .orElseThrow(() -> new DeployException("there is no secret '" + secret + "'."))
+                        .strip();
+    }
+
+    /** Changes with the value of a secret, and tells nothing of it. */
+    String version(String secret) {
+        return Optional.ofNullable(secrets().get(secret.replaceFirst("^/", "")))
+                .flatMap(one -> one.versions().stream().findFirst())
+                .map(version -> version.number() + " " + version.created())
+                .orElse("");
+    }
+
+    /** The running deployment of one of these apps and pods. */
+    Optional<String> deploymentOf(List<String> ids) {
+        Map<String, String> running = deployments.get();
+        return ids.stream().flatMap(id -> Stream.ofNullable(running.get(id))).findFirst();
+    }
+
+    private Map<String, String> readDeployments() {
+        Map<String, String> all = new HashMap<>();
+        for (Deployment one : client.deployments().list()) {
+            one.affectedApps().forEach(id -> all.put(id, one.id()));
+            one.json().get("affectedPods").texts().forEach(id -> all.put(id, one.id()));
+        }
+        return all;
+    }
+
+    /** Returns when the deployment of the apps and pods at a path has ended, if they have one. */
+    void await(String path) {
+        refresh();
+        List<String> ids = appsAt(path);
+        deploymentOf(ids).ifPresent(id -> await(new Change(id, ""), ids));
+    }
+
+    /** Returns when a deployment has ended, and these apps are ready. */
+    void await(Change change, List<String> apps) {
+        new Rollout(caller, client).await(change, apps, timeout());
+    }
+
+    Duration timeout() {
+        return releaser.terms().timeout();
+    }
+
+    boolean force() {
+        return releaser.terms().chosen().force();
+    }
+
+    boolean isDryRun() {
+        return releaser.terms().dryRun();
+    }
+
+    DataGuard guard() {
+        return new DataGuard(client, caller.clock().now(), caller::note, true);
+    }
+}

@@ -1,0 +1,267 @@
+package io.slipway.deploy.apply.kinds;
+
+import io.slipway.client.App;
+import io.slipway.client.Packages;
+import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonException;
+import io.slipway.definitions.DeployException;
+import io.slipway.definitions.comparison.Difference;
+import io.slipway.definitions.translation.FieldPath;
+import io.slipway.definitions.translation.Member;
+import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.ObjectType;
+import io.slipway.deploy.release.Releaser;
+import io.slipway.deploy.watch.PackageErrors;
+import io.slipway.deploy.watch.PackageRemoval;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Installed packages. Their stored options also have some that no file has: those that the package manager has filled
+ * in, and those of an installation from before its folder. These are noted as {@code kept}, and stay.
+ */
+final class PackageKind extends ObjectKind {
+    private static final String OPTIONS = "options";
+    private static final String KEPT = "kept";
+    private static final List<String> NAME = List.of("service", "name");
+
+    private final Function<String, Json> schemas =
+            cluster.reads.by(id -> client.packages().describeInstalled(id).get("config"));
+    private final Function<Version, Json> descriptions =
+            cluster.reads.by(one -> client.packages().describe(one.name, one.version));
+    private final Function<Packages.Installation, Json> renderings = cluster.reads.by(client.packages()::render);
+
+    private record Version(String name, String version) {}
+
+    PackageKind(Cluster cluster) {
+        super(ObjectType.PACKAGE, cluster);
+    }
+
+    /** The id of the package that an app belongs to. */
+    static Optional<String> idOf(App app) {
+        Json labels = app.json().get("labels");
+        return labels.get("DCOS_PACKAGE_NAME")
+                .text()
+                .map(any -> labels.get("SLIPWAY_PACKAGE_GROUP").text(app.id()));
+    }
+
+    @Override
+    Map<String, Json> read() {
+        Map<String, Json> all = new TreeMap<>();
+        cluster.apps().values().forEach(app -> idOf(app).ifPresent(id -> all.putIfAbsent(id, form(id, app.labels()))));
+        return all;
+    }
+
+    private static Json form(String id, Map<String, String> labels) {
+        Json options;
+        try {
+            options = Json.parse(Base64.getDecoder().decode(labels.getOrDefault("DCOS_PACKAGE_OPTIONS", "")));
+        } catch (IllegalArgumentException | JsonException e) {
+            options = Json.MISSING; // early versions of Cosmos did not store them
+        }
+        return Json.object()
+                .with("package", labels.getOrDefault("DCOS_PACKAGE_NAME", ""))
+                .with("version", labels.getOrDefault("DCOS_PACKAGE_VERSION", ""))
+                .with(OPTIONS, OptionLeaves.tree(withoutName(id, options)));
+    }
+
+    /** The name follows from the id. */
+    private static Map<List<String>, Json> withoutName(String id, Json options) {
+        Map<List<String>, Json> leaves = OptionLeaves.of(options);
+        leaves.computeIfPresent(
+                NAME, (path, name) -> Member.resolved("/", name.text("")).equals(id) ? null : name);
+        return leaves;
+    }
+
+    @Override
+    Json wanted(Declared object, Json present) {
+        Json file = object.json();
+        if (isSet(file.get(OPTIONS)) && !file.get(OPTIONS).isObject()) {
+            throw object.wrong("'options' has to be an object, such as {node: {count: 3}}");
+        }
+        if (present.isMissing()
+                ? !cluster.appsAt(object.id()).isEmpty()
+                : !present.get("package").equals(file.get("package"))) {
+            throw object.wrong(present.get("package").text("an app") + " runs there; choose another id");
+        }
+        Map<List<String>, Json> stored = OptionLeaves.of(present.get(OPTIONS));
+        Map<List<String>, Json> options = withoutName(object.id(), file.get(OPTIONS));
+        options.entrySet()
+                .removeIf(one -> !present.isMissing()
+                        && !stored.containsKey(one.getKey())
+                        && Difference.between(
+                                        one.getValue(), OptionLeaves.usual(schemas.apply(object.id()), one.getKey()))
+                                .isEmpty());
+        Optional<List<String>> kept =
+                cluster.notes(object.key()).get(KEPT).text().map(text -> List.of(text.split(" ")));
+        stored.forEach((path, value) -> {
+            if (kept.map(names -> names.contains(OptionLeaves.name(path))).orElse(true)) {
+                options.putIfAbsent(path, value);
+            }
+        });
+        return only(file, "package")
+                .with("version", orPresent(object, present, "version"))
+                .with(OPTIONS, OptionLeaves.tree(options));
+    }
+
+    @Override
+    Step plan(Declared object) {
+        Step step = super.plan(object);
+        List<String> apps = cluster.appsAt(object.id());
+        if (step.action() == Step.Action.NONE
+                && cluster.recorded(object.key())
+                        .filter(item -> !item.digest().isEmpty() && item.state().matches("changed|applying"))
+                        .isPresent()) {
+            step = step.with(Step.Action.UPDATE)
+                    .noting(List.of("it has changed since the last run, and gets the package's definition again;"
+                            + " nodes with data stay"));
+        }
+        if (step.action() == Step.Action.NONE) {
+            noteKept(object, step.before());
+            return cluster.deploymentOf(apps).isPresent() ? step.with(Step.Action.WAIT) : step;
+        }
+        Json rendered = rendered(step);
+        if (dropsOptions(step)) {
+            refuseLostNodes(step, rendered);
+        }
+        return step.restarting(apps);
+    }
+
+    private void noteKept(Declared object, Json installed) {
+        Set<List<String>> paths =
+                new HashSet<>(OptionLeaves.of(installed.get(OPTIONS)).keySet());
+        paths.removeAll(OptionLeaves.of(object.json().get(OPTIONS)).keySet());
+        cluster.note(
+                object.key(),
+                KEPT,
+                paths.stream().map(OptionLeaves::name).sorted().collect(Collectors.joining(" ", "- ", "")));
+    }
+
+    private static boolean dropsOptions(Step step) {
+        return !OptionLeaves.of(step.after().get(OPTIONS))
+                .keySet()
+                .containsAll(OptionLeaves.of(step.before().get(OPTIONS)).keySet());
+    }
+
+    /** An update that drops an option also returns to the number of nodes in the options. */
+    private void refuseLostNodes(Step step, Json rendered) {
+        App running = cluster.apps().get(step.object().id());
+        long nodes = rendered.get("instances").number(1);
+        boolean hasData = rendered.at("container", "volumes").items().stream()
+                .anyMatch(one -> one.get("persistent").isObject());
+        if (running != null && hasData && running.instances() > nodes) {
+            throw step.object()
+                    .wrong("without the options that the file drops it would have " + nodes + " of its "
+                            + running.instances()
+                            + " nodes; write the number that you want among its options, and apply that first");
+        }
+    }
+
+    private Json described(Declared object, Json form) {
+        String name = form.get("package").text("");
+        String version = form.get("version").text("");
+        return explained(object, () -> descriptions.apply(new Version(name, version)));
+    }
+
+    private Json explained(Declared object, Supplier<Json> call) {
+        try {
+            return PackageErrors.explained(client, object.json().get("package").text(""), call);
+        } catch (DeployException e) {
+            throw object.wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Json withName(Step step) {
+        Json options = step.after().get(OPTIONS);
+        boolean named = described(step.object(), step.after())
+                .at("config", "properties", "service", "properties", "name")
+                .isObject();
+        return named && options.at("service", "name").isMissing()
+                ? new FieldPath(List.copyOf(NAME))
+                        .set(options, Json.of(step.object().id().substring(1)))
+                : options;
+    }
+
+    private Packages.Installation order(Step step) {
+        Json form = step.after();
+        return new Packages.Installation(
+                form.get("package").text(""),
+                form.get("version").text(""),
+                withName(step),
+                step.object().id());
+    }
+
+    private Json rendered(Step step) {
+        Packages.Installation order = order(step);
+        return explained(step.object(), () -> renderings.apply(order));
+    }
+
+    @Override
+    public List<Json> workloads(Step step) {
+        Json rendered = rendered(step);
+        return Releaser.members(rendered.get("apps").isArray() ? only(rendered, "id", "apps", "groups") : rendered);
+    }
+
+    @Override
+    void write(Step step) {
+        String id = step.object().id();
+        if (step.action() == Step.Action.CREATE) {
+            new PackageRemoval(cluster.caller, client, cluster.timeout()).install(order(step));
+        } else if (step.action() == Step.Action.UPDATE) {
+            String version =
+                    step.changes("version") ? step.after().get("version").text("") : "";
+            boolean replace = dropsOptions(step);
+            client.packages()
+                    .update(new Packages.Update(
+                            id, version, replace ? withName(step) : step.after().get(OPTIONS), replace));
+        }
+        cluster.refresh();
+        noteKept(step.object(), present(id));
+    }
+
+    /** All start before it waits for the first. Each is done at once, so that its options are known if it fails. */
+    @Override
+    public void apply(List<Step> steps, Consumer<Step> done) {
+        super.apply(steps, done);
+        steps.forEach(step -> cluster.await(step.object().id()));
+    }
+
+    /** A package finds those that it uses at its installation, by their names. */
+    @Override
+    public List<String> mentions(Declared object) {
+        Set<String> used = !present(object.id()).isMissing()
+                ? Set.of()
+                : described(object, object.json()).at("config", "properties").fields().values().stream()
+                        .map(section -> section.at("properties", "app", "default")
+                                .text("")
+                                .replaceFirst("^/", ""))
+                        .collect(Collectors.toSet());
+        Stream<Declared> others = cluster.source
+                .of(ObjectType.PACKAGE)
+                .filter(other -> used.contains(other.json().get("package").text("")));
+        return Stream.concat(texts(object.json().get(OPTIONS)), others.map(Declared::id))
+                .toList();
+    }
+
+    @Override
+    public void remove(String id, boolean wipe) {
+        client.packages()
+                .uninstall(new Packages.Removal(present(id).get("package").text(""), id, false, wipe));
+        new PackageRemoval(cluster.caller, client, cluster.timeout()).await(id);
+    }
+
+    @Override
+    public void listData(String id) {
+        cluster.guard().wiping(id, cluster.appsAt(id));
+    }
+}

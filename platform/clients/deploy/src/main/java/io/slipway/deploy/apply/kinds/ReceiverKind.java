@@ -1,0 +1,104 @@
+package io.slipway.deploy.apply.kinds;
+
+import io.slipway.client.json.Json;
+import io.slipway.definitions.translation.Member;
+import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.ObjectType;
+import io.slipway.deploy.apply.source.Source;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Receivers of alerts. */
+final class ReceiverKind extends ObjectKind {
+    private static final String URL_SECRET = "urlSecret";
+    private static final String TOKEN_SECRET = "tokenSecret";
+
+    private final WriteOnly hidden;
+
+    ReceiverKind(Cluster cluster) {
+        super(ObjectType.RECEIVER, cluster);
+        hidden = new WriteOnly(cluster, List.of(URL_SECRET, TOKEN_SECRET), List.of("ca"));
+    }
+
+    @Override
+    Map<String, Json> read() {
+        return byName(client.alerts().list().json().get("receivers").items(), "name", this::form);
+    }
+
+    private Json form(Json row) {
+        Json shown = only(row, "type", "fallback", "severity")
+                .with("teams", sorted(row.get("teams").texts()))
+                .with("every", row.get("everySeconds"));
+        return hidden.present("receiver " + row.get("name").text(""), shown);
+    }
+
+    @Override
+    Json wanted(Declared object, Json present) {
+        Json file = Defaults.added(object.json(), "DeclaredReceiver");
+        String type = file.get("type").text("").toLowerCase(Locale.ROOT);
+        if (present.isMissing() && !isSet(file.get(URL_SECRET))) {
+            throw object.wrong("a new receiver needs 'urlSecret', the secret with its URL");
+        }
+        if (!present.get("type").text(type).equals(type)) {
+            throw object.wrong("its type " + present.get("type") + " cannot change; give the new one another name");
+        }
+        Json form = only(file, "fallback")
+                .with("type", type)
+                .with("severity", file.get("severity").text("").toLowerCase(Locale.ROOT))
+                .with("teams", sorted(file.get("teams").texts()))
+                .with("every", object.json().get("every").number(type.equals("heartbeat") ? 60 : 0));
+        return hidden.wanted(object, form);
+    }
+
+    @Override
+    void write(Step step) {
+        Json url = isSet(step.after().get(URL_SECRET)) ? hidden.sent(step, URL_SECRET) : Json.MISSING;
+        String token = step.after().get(TOKEN_SECRET).text("");
+        Json fields = only(step.after(), "type", "fallback", "severity")
+                .with("teams", step.after().get("teams"))
+                .with("everySeconds", step.after().get("every"))
+                .with("url", url)
+                .with(
+                        "token",
+                        url.isMissing() || token.isEmpty()
+                                ? hidden.sent(step, TOKEN_SECRET)
+                                : Json.of(cluster.value(token)))
+                .with("ca", hidden.sent(step, "ca"));
+        if (step.action() == Step.Action.CREATE) {
+            client.alerts().add(step.object().id(), fields);
+        } else {
+            client.alerts().update(step.object().id(), fields);
+        }
+        hidden.remember(step);
+    }
+
+    @Override
+    public List<String> mentions(Declared object) {
+        return hidden.mentions(object);
+    }
+
+    @Override
+    public Map<String, Json> export() {
+        Map<String, Json> all = new TreeMap<>(all());
+        all.replaceAll((name, receiver) -> {
+            if (!isSet(receiver.get(URL_SECRET)) && Source.isWithin(path(name, receiver), cluster.source.path())) {
+                cluster.warn("the cluster does not show the URL of the receiver " + name + "; add its 'urlSecret'");
+            }
+            return hidden.exported(receiver);
+        });
+        return all;
+    }
+
+    @Override
+    public void remove(String id, boolean wipe) {
+        client.alerts().remove(id);
+    }
+
+    @Override
+    public String path(String id, Json json) {
+        List<String> teams = json.get("teams").texts();
+        return teams.size() == 1 && !json.get("fallback").flag(false) ? Member.resolved("/", teams.get(0)) : "/";
+    }
+}

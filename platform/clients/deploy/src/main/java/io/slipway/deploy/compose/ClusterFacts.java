@@ -1,0 +1,210 @@
+package io.slipway.deploy.compose;
+
+import io.slipway.client.App;
+import io.slipway.client.ClientException;
+import io.slipway.client.InstalledPackage;
+import io.slipway.client.Job;
+import io.slipway.client.Node;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
+import io.slipway.client.Volumes;
+import io.slipway.client.json.Json;
+import io.slipway.compose.file.Project;
+import io.slipway.compose.group.GroupVolumes;
+import io.slipway.compose.group.HostNames;
+import io.slipway.compose.group.Target;
+import io.slipway.compose.group.Translation;
+import io.slipway.deploy.watch.OwnPaths;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a Compose application finds in a cluster. See {@link Target} for the meanings.
+ *
+ * @param present the apps that an earlier deployment has put into the group
+ * @param jobs the ids of all jobs
+ * @param registry host and port of the package {@code registry}
+ * @param nodeWith finds the host whose engine has a volume
+ */
+record ClusterFacts(
+        String group,
+        boolean local,
+        boolean confined,
+        boolean allPorts,
+        List<App> present,
+        List<String> jobs,
+        Optional<Target.Edge> edge,
+        List<String> hostOption,
+        Optional<String> registry,
+        List<Node> nodes,
+        GroupVolumes volumes,
+        Function<String, Optional<String>> nodeWith) {
+    private static final String LOOPBACK = "localhost|127(\\.[0-9]+){3}";
+
+    /** Those of an installed cluster with edge and without policies. */
+    static ClusterFacts assumed(Project project, ComposeFiles options, boolean allPorts) {
+        return new ClusterFacts(
+                options.group(project, List.of()),
+                false,
+                false,
+                allPorts,
+                List.of(),
+                List.of(),
+                Optional.of(edge(Json.object(), options.hosts())),
+                options.hosts(),
+                Optional.empty(),
+                List.of(),
+                GroupVolumes.NONE,
+                any -> Optional.empty());
+    }
+
+    static ClusterFacts of(SlipwayClient client, Project project, ComposeFiles options) {
+        List<Node> nodes = client.nodes().list();
+        List<String> ownPaths = OwnPaths.of(client);
+        String group = options.group(project, ownPaths);
+        Json policy = ifOffered(() -> client.policies().show(group), Json.object());
+        List<App> present = client.apps().withLabels(Translation.SERVICE_LABEL).stream()
+                .filter(app -> app.id().matches(Pattern.quote(group) + "/[^/]+"))
+                .toList();
+        List<InstalledPackage> packages = ifOffered(() -> client.packages().list(), List.of());
+        boolean local = !nodes.isEmpty()
+                && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK));
+        boolean virtual = local && attribute(nodes, "container-vm").contains("lima");
+        return new ClusterFacts(
+                group,
+                local,
+                policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
+                ifOffered(client.network()::status, Json.object())
+                        .get("allPorts")
+                        .flag(false),
+                present,
+                ifOffered(client.jobs()::list, List.<Job>of()).stream()
+                        .map(Job::id)
+                        .toList(),
+                installed(client, packages, "edge")
+                        .map(app -> edge(app.json().get("env"), hosts(options, present, app))),
+                options.hosts(),
+                installed(client, packages, "registry")
+                        .flatMap(app -> app.tasks().stream()
+                                .filter(task -> !task.ports().isEmpty())
+                                .map(task -> task.host() + ":" + task.ports().get(0))
+                                .findFirst()),
+                nodes,
+                volumes(client, group, virtual),
+                name -> EarlierVolumes.inEngines(client, group, name).volumes().stream()
+                        .map(Volumes.EngineVolume::host)
+                        .findFirst());
+    }
+
+    private static GroupVolumes volumes(SlipwayClient client, String group, boolean inLima) {
+        Volumes.Listing all = ifOffered(() -> client.volumes().list(group, false), new Volumes.Listing(Json.object()));
+        return new GroupVolumes(all.volumes(), Set.of(), all.hasNames(), inLima);
+    }
+
+    /** Those of the nodes' engines, such as {@code linux/amd64}. Agents before 0.3 do not tell theirs. */
+    List<String> platforms() {
+        return attribute(nodes, "container-platform");
+    }
+
+    private static List<String> attribute(List<Node> nodes, String name) {
+        return nodes.stream()
+                .flatMap(node -> node.attributes().getOrDefault(name, Json.MISSING).text().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** A cluster without logins has no users and no policies, and one with them may hide things. */
+    static <T> T ifOffered(Supplier<T> request, T otherwise) {
+        try {
+            return request.get();
+        } catch (ClientException e) {
+            if (e.status() / 100 == 4 || e.status() == 501) {
+                return otherwise;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether an instance of edge works now. */
+    static boolean edgeServes(SlipwayClient client) {
+        return installed(client, ifOffered(() -> client.packages().list(), List.of()), "edge").stream()
+                .flatMap(edge -> edge.tasks().stream()
+                        .filter(task -> task.running() && task.healthy().orElse(!edge.hasHealthChecks())))
+                .findAny()
+                .isPresent();
+    }
+
+    private static Optional<App> installed(SlipwayClient client, List<InstalledPackage> packages, String name) {
+        return Stream.concat(
+                        Stream.of("/" + name),
+                        packages.stream().filter(one -> one.name().equals(name)).map(InstalledPackage::appId))
+                .flatMap(id -> ifOffered(() -> client.apps().find(id), Optional.<App>empty()).stream())
+                .findFirst();
+    }
+
+    private static Target.Edge edge(Json variables, List<String> hosts) {
+        return new Target.Edge(
+                variables.get("EDGE_GROUP").text("").matches("[\\w.-]+")
+                        ? variables.get("EDGE_GROUP").text("")
+                        : "external",
+                port(variables.get("EDGE_HTTP_PORT"), 80),
+                port(variables.get("EDGE_HTTPS_PORT"), 443),
+                hosts);
+    }
+
+    private static int port(Json variable, int otherwise) {
+        return variable.text()
+                .filter(text -> text.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf)
+                .orElse(otherwise);
+    }
+
+    /** Hosts stay, so that a deployment without the option does not take the site away. */
+    private static List<String> hosts(ComposeFiles options, List<App> present, App edge) {
+        return !options.hosts().isEmpty()
+                ? options.hosts()
+                : present.stream()
+                        .filter(app -> !app.labels().containsKey(HostNames.LABEL))
+                        .flatMap(app -> app.labels().entrySet().stream()
+                                .filter(label -> label.getKey().matches("HAPROXY_[0-9]+_VHOST"))
+                                .filter(label -> "0"
+                                        .equals(app.labels().get(label.getKey().replace("VHOST", "PORT")))))
+                        .map(label -> List.of(label.getValue().split(",")))
+                        .findFirst()
+                        .orElseGet(() -> edge.tasks().stream()
+                                .map(Task::host)
+                                .distinct()
+                                .sorted()
+                                .toList());
+    }
+
+    /** The node that has the data. The first choice ignores the load, so a group that was removed finds it again. */
+    Optional<String> sharedNode(String name) {
+        return present.stream()
+                .filter(app -> app.json().at("container", "volumes").items().stream()
+                        .anyMatch(volume -> volume.get("external").isObject()))
+                .flatMap(app -> app.json().get("constraints").items().stream())
+                .map(Json::texts)
+                .filter(rule -> rule.size() == 3 && rule.subList(0, 2).equals(List.of("hostname", "IS")))
+                .map(rule -> rule.get(2))
+                .findFirst()
+                .or(() -> nodeWith.apply(name))
+                .or(() -> nodes.stream()
+                        .filter(node -> node.state().equals("active")
+                                && node.attributes().containsKey("container-engine"))
+                        .max(Comparator.comparing((Node node) -> !node.isPublic())
+                                .thenComparingDouble(node -> Math.rint(node.total("mem") / 1024))
+                                .thenComparing(node -> UUID.nameUUIDFromBytes(
+                                        (group + node.hostname()).getBytes(StandardCharsets.UTF_8))))
+                        .map(Node::hostname));
+    }
+}

@@ -1,0 +1,110 @@
+package io.slipway.deploy.compose;
+
+import io.slipway.compose.file.Notes;
+import io.slipway.compose.file.Project;
+import io.slipway.compose.group.Ids;
+import io.slipway.definitions.DeployException;
+import io.slipway.definitions.file.Definition;
+import io.slipway.deploy.Caller;
+import io.slipway.runtime.text.SourceText;
+import io.slipway.runtime.text.TextException;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How Compose files are read and translated.
+ *
+ * @param group null for the name of the project
+ * @param strict whether warnings are errors
+ */
+public record ComposeFiles(
+        @Nullable String group, List<Path> envFiles, List<String> profiles, List<String> hosts, boolean strict) {
+    /** Whether the user has chosen anything that is only for Compose. */
+    public boolean isUsed() {
+        return group != null || !envFiles.isEmpty() || !profiles.isEmpty() || !hosts.isEmpty();
+    }
+
+    /** Reads files. A folder stands for the files that Compose would read there. */
+    public static List<SourceText> texts(Caller caller, List<String> files) {
+        return files.stream()
+                .flatMap(file -> {
+                    if (!new File(file).isDirectory()) {
+                        return Stream.of(file);
+                    }
+                    List<Path> found = Project.filesIn(Path.of(file));
+                    if (found.isEmpty()) {
+                        throw DeployException.invalid("'" + file + "' is a folder without compose.yaml; name a file.");
+                    }
+                    return found.stream().map(path -> path.normalize().toString());
+                })
+                .map(file -> Definition.text(caller, file))
+                .toList();
+    }
+
+    /** Whether it is a Compose file. */
+    public static boolean isCompose(SourceText text) {
+        return Definition.isYaml(text) && Definition.isCompose(checked(() -> Project.parse(text)));
+    }
+
+    /** Makes errors in files usage errors. */
+    static <T> T checked(Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (TextException e) {
+            throw DeployException.invalid(e.getMessage() + ".");
+        } catch (UncheckedIOException e) {
+            throw DeployException.invalid("cannot read a file of the project: " + e.getCause() + ".");
+        }
+    }
+
+    Project read(Caller caller, List<SourceText> files, Map<String, String> variables, Notes notes) {
+        Path first = Path.of(files.get(0).name());
+        Path folder = Objects.requireNonNullElse(first.getParent(), Path.of(""));
+        List<Path> usual = Project.filesIn(folder);
+        if (files.size() == 1 && usual.size() == 2 && usual.get(0).equals(first)) {
+            caller.note(usual.get(1) + " is not read, as with 'docker compose -f'; name the folder to read both.");
+        }
+        Map<String, String> environment = new HashMap<>(caller.environment());
+        environment.putAll(variables);
+        return checked(() -> Project.read(new Project.Sources(files, folder, envFiles, environment, profiles), notes));
+    }
+
+    /** @param ownPaths the paths that the user is limited to */
+    String group(Project project, List<String> ownPaths) {
+        String id = "/" + (group == null ? Ids.of(project.name()) : group.replaceAll("^/|/$", ""));
+        if (group == null && id.equals("/")) {
+            throw DeployException.invalid("the project's name has no ASCII letter or digit; give a --group.");
+        }
+        if (!id.matches("(/[a-z0-9]([a-z0-9.-]*[a-z0-9])?)+")) {
+            throw DeployException.invalid(
+                    "'" + id + "' is not a path for the group; give one such as --group /shop/store.");
+        }
+        if (group != null || ownPaths.isEmpty() || ownPaths.contains(id)) {
+            return id;
+        }
+        if (ownPaths.size() > 1) {
+            throw DeployException.invalid("you are a developer of " + String.join(" and ", ownPaths)
+                    + "; choose a group, such as --group " + ownPaths.get(0) + id + ".");
+        }
+        return ownPaths.get(0) + id;
+    }
+
+    boolean namesGroup() {
+        return group != null;
+    }
+
+    void report(Caller caller, Notes notes) {
+        notes.summary().forEach(line -> caller.warn(line + "."));
+        if (strict && !notes.lines().isEmpty()) {
+            throw DeployException.invalid("--strict allows no warnings; nothing was deployed.");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.slipway.deploy.release;
+
+import io.slipway.client.ClientException;
+import io.slipway.client.Release;
+import io.slipway.client.ReleasePolicy;
+import io.slipway.client.SlipwayClient;
+import io.slipway.definitions.DeployException;
+import io.slipway.definitions.file.Specification;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The release in the cluster. It continues if this process ends. All methods except {@link #interrupt} are called by
+ * one thread.
+ */
+final class ClusterRelease {
+    private static final int NOT_FOUND = 404;
+
+    private final SlipwayClient client;
+    private volatile @Nullable Release started;
+    private volatile UnaryOperator<String> statusCommand = id -> "slipway app status " + id;
+
+    ClusterRelease(SlipwayClient client) {
+        this.client = client;
+    }
+
+    /**
+     * Starts it.
+     *
+     * @param again whether to retry while no master responds
+     * @throws ClientException if it is refused; nothing was changed then
+     */
+    Release start(Specification desired, ReleasePolicy policy, boolean force, BooleanSupplier again) {
+        try {
+            Release release = client.releases().begin(desired.apps(), policy, force, again);
+            statusCommand = desired::statusCommand;
+            started = release;
+            return release;
+        } catch (ClientException e) {
+            if (e.status() == NOT_FOUND) {
+                throw new DeployException("the cluster is older than this program and has no releases yet."
+                        + " Upgrade it, or use the 'slipway' of its version.");
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Called when the process is being terminated. Decides immediately what happens to the release, and returns a
+     * description of it.
+     *
+     * @param rollBack whether to roll back
+     */
+    String interrupt(boolean rollBack) {
+        Release release = started;
+        if (release == null) {
+            return "it is unknown whether the release has started; check with 'slipway release list'";
+        }
+        Release present = client.releases().get(release.id());
+        if (!rollBack || !present.state().equals(Release.DEPLOYING)) {
+            return describe(present);
+        }
+        Release back = client.releases().abort(release.id(), true);
+        if (back.deployments().size() == 1) {
+            return "release " + back.id() + " is aborted, and requests go back to the previous version";
+        }
+        return "deployment " + back.deployments().get(0) + " is being rolled back by deployment "
+                + last(back.deployments());
+    }
+
+    /** What has become of it, or will, for the log. */
+    String describe(Release release) {
+        String first = "deployment " + release.deployments().get(0);
+        String last = last(release.deployments());
+        return switch (release.state()) {
+            case Release.DEPLOYING ->
+                first + " continues in the cluster; 'slipway release show " + release.id()
+                        + "' shows it, 'slipway release abort " + release.id() + "' rolls it back";
+            case Release.LIVE -> first + " has finished, and the release is live";
+            case Release.ROLLING_BACK ->
+                "deployment " + last + ", which rolls back " + first + ", continues in the cluster";
+            case Release.ROLLED_BACK -> first + " has been rolled back";
+            default ->
+                isUnderWay(last)
+                        ? "deployment " + last + " continues in the cluster; 'slipway deployment show " + last
+                                + "' shows it, 'slipway deployment cancel " + last + "' rolls it back"
+                        : first + " has ended, and nothing was rolled back; '"
+                                + statusCommand.apply(release.apps().get(0)) + "' shows its state";
+        };
+    }
+
+    /** True if unknown. */
+    private boolean isUnderWay(String deployment) {
+        try {
+            return client.deployments().find(deployment).isPresent();
+        } catch (ClientException e) {
+            return true;
+        }
+    }
+
+    private static String last(List<String> deployments) {
+        return deployments.get(deployments.size() - 1);
+    }
+}

@@ -1,0 +1,328 @@
+package io.slipway.deploy.release;
+
+import io.slipway.client.App;
+import io.slipway.client.Capacity;
+import io.slipway.client.ClientException;
+import io.slipway.client.Deployment;
+import io.slipway.client.Master;
+import io.slipway.client.Release;
+import io.slipway.client.ReleasePlan;
+import io.slipway.client.ReleasePolicy;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
+import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.comparison.FileDiff;
+import io.slipway.definitions.file.DefinitionWarnings;
+import io.slipway.definitions.file.JobSpecification;
+import io.slipway.definitions.file.Specification;
+import io.slipway.deploy.Caller;
+import io.slipway.deploy.Event;
+import io.slipway.deploy.ReleasePreview;
+import io.slipway.deploy.ReleaseResult;
+import io.slipway.deploy.watch.ClusterWarnings;
+import io.slipway.deploy.watch.LastOutput;
+import io.slipway.deploy.watch.Obstacles;
+import io.slipway.deploy.watch.OutageRetry;
+import io.slipway.deploy.watch.ReleaseProgress;
+import io.slipway.deploy.watch.ServedRoutes;
+import io.slipway.deploy.watch.ShutdownAction;
+import io.slipway.deploy.watch.UiLinks;
+import io.slipway.runtime.text.EscapedText;
+import io.slipway.runtime.text.Format;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Runs one release and reports its progress. Used once. */
+final class ReleaseRunner {
+
+    private final Caller caller;
+    private final SlipwayClient client;
+    private final ClusterWarnings clusterWarnings;
+    private final String url;
+    private final Request request;
+    private final ProgressLog log;
+    private final ReleaseWatcher watch;
+    private final Map<String, App> before = new LinkedHashMap<>();
+    private final Specification desired;
+    private final OutageRetry outageRetry;
+
+    /**
+     * The request.
+     *
+     * @param desired the definitions to run
+     * @param buildInfo where they come from
+     * @param policy how to release them
+     * @param force whether to cancel other deployments of the apps
+     * @param untilHold whether to end when the release waits for a person
+     */
+    record Request(
+            Specification desired, BuildInfo buildInfo, ReleasePolicy policy, boolean force, boolean untilHold) {}
+
+    /** Reads the current state of the apps. */
+    ReleaseRunner(Releaser releaser, Request request) {
+        this.caller = releaser.caller();
+        this.client = releaser.client();
+        this.clusterWarnings = releaser.warnings();
+        this.request = request;
+        this.outageRetry = releaser.outageRetry();
+        this.log = new ProgressLog(caller);
+        this.watch = outageRetry.retry(() -> new ReleaseWatcher(caller, client, log, request.desired.ids()));
+        this.url = publicUrl(releaser.url().split(",", 2)[0].strip()).replaceAll("/+$", "");
+        watch.last().apps().forEach(app -> before.put(app.id(), app));
+        this.desired = clusterWarnings.muted(() ->
+                new BuildLabels(client, request, before, outageRetry).added(request.desired.keepingInstances(before)));
+    }
+
+    /** A build on an agent of the cluster uses the agent's local port; links need the URL of the leading master. */
+    private String publicUrl(String configuredUrl) {
+        String host = caller.environment().getOrDefault("HOST", "");
+        if (host.isEmpty() || !configuredUrl.contains("://" + host + ":")) {
+            return configuredUrl;
+        }
+        try {
+            return client.masters()
+                    .leader()
+                    .map(Master::url)
+                    .filter(url -> !url.isEmpty())
+                    .orElse(configuredUrl);
+        } catch (ClientException e) {
+            return configuredUrl;
+        }
+    }
+
+    /** Shows what would change, without changing anything. */
+    ReleasePreview dryRun() {
+        ReleasePlan plan = clusterWarnings.sifted(
+                () -> client.releases().preview(desired.apps(), request.policy, outageRetry::hasTimeLeft));
+        ReleaseDiff diff = new ReleaseDiff(plan, before);
+        List<String> steps = new Deployment(plan.json())
+                .steps().stream()
+                        .map(step -> String.join(
+                                ", ",
+                                step.stream()
+                                        .map(action -> action.action() + " " + action.app())
+                                        .toList()))
+                        .toList();
+        Optional<Capacity.Forecast> forecast = forecast();
+        return reported(new ReleasePreview(
+                desired.ids(), plan.changes(), differences(diff), fileDifferences(), steps, forecast, warnings(diff)));
+    }
+
+    private <T extends Event> T reported(T result) {
+        caller.report(result);
+        return result;
+    }
+
+    /** Empty for a master of a release that makes no forecasts, which refuses the path as unknown. */
+    private Optional<Capacity.Forecast> forecast() {
+        try {
+            return Optional.of(client.capacity()
+                    .fit(Json.array(desired.apps()), !request.policy.strategy().equals("rolling")));
+        } catch (ClientException e) {
+            if (e.status() == 403 || e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Runs the release. @throws DeployException unless it is live */
+    ReleaseResult run() {
+        log.line("releasing " + desired.id() + " to " + url);
+        if (!request.buildInfo.describe().isEmpty()) {
+            log.detail(request.buildInfo.describe());
+        }
+
+        ClusterRelease release = new ClusterRelease(client);
+        ShutdownAction interruption = new ShutdownAction(() -> log.line(interrupted(release)));
+        try {
+            if (request.force
+                    && (!request.policy.jobs().isEmpty()
+                            || before.values().stream()
+                                    .anyMatch(app -> !app.deployments().isEmpty()))) {
+                abortOthers();
+            }
+            ReleasePlan plan = clusterWarnings.sifted(() ->
+                    new ReleasePlan(release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft)
+                            .json()));
+            Release started = new Release(plan.json());
+            ReleaseDiff diff = new ReleaseDiff(plan, before);
+            differences(diff).forEach(log::detail);
+            warnings(diff).forEach(log::detail);
+            log.line("started deployment " + started.deployments().get(0));
+            log.line("in a browser: " + UiLinks.release(url, started.id()));
+            Release now = watch.await(started, request.policy.timeout(), request.untilHold);
+            if (interruption.isTriggered()) { // it has changed the apps, and reports the result
+                throw new DeployException("the process was ended during release " + now.id() + ".").ofRelease(now.id());
+            }
+            return end(release, now, diff);
+        } finally {
+            interruption.close();
+        }
+    }
+
+    /** The cluster does not replace a release that runs two versions: requests have to go back to the old one first. */
+    private void abortOthers() {
+        for (Release other : outageRetry.retry(() -> client.releases().list())) {
+            if (other.state().equals(Release.DEPLOYING)
+                    && (other.stage().isPresent() || other.awaitsJobs())
+                    && other.apps().stream().anyMatch(desired.ids()::contains)) {
+                log.line("aborting release " + other.id() + " first");
+                Release now = client.releases().abort(other.id(), true);
+                for (int states = 0; states < 2 && !now.hasEnded(); states++) {
+                    now = watch.await(now, request.policy.timeout(), false);
+                }
+            }
+        }
+    }
+
+    /** One line for each probable mistake in the definitions. */
+    private List<String> warnings(ReleaseDiff diff) {
+        Stream<String> ofApps = desired.apps().stream()
+                .flatMap(app -> Stream.concat(
+                                DefinitionWarnings.on(app, request.policy.minRunning()).stream(),
+                                diff.keepsTasks(app.get("id").text(""))
+                                        ? OutdatedSecrets.warnings(client, app).stream()
+                                        : Stream.empty())
+                        .map(text -> app.get("id").text("") + ": " + text));
+        return Stream.concat(ofApps, diff.plan().warnings().stream().map(EscapedText::line))
+                .map(text -> "warning: " + text)
+                .toList();
+    }
+
+    private String interrupted(ClusterRelease release) {
+        try {
+            return "this command was interrupted: " + release.interrupt(request.policy.autoRollback());
+        } catch (ClientException e) {
+            return "this command was interrupted, and the cluster does not respond (" + e.getMessage()
+                    + "): the release continues there";
+        }
+    }
+
+    private ReleaseResult end(ClusterRelease release, Release now, ReleaseDiff diff) {
+        if (now.state().equals(Release.LIVE)) {
+            log.line("live: " + watch.summary());
+            Obstacles report = new Obstacles(client, caller.clock().now());
+            watch.last().apps().stream()
+                    .filter(app -> app.json().get("coverage").isObject())
+                    .flatMap(app -> outageRetry.retry(() -> report.passedOver(app.id(), app.behind())).stream())
+                    .forEach(line -> log.detail("warning: " + line));
+            ServedRoutes routes = ServedRoutes.of(
+                    client, watch.last().apps().stream().flatMap(app -> app.labels().keySet().stream()));
+            desired.ids().forEach(id -> routes.faults(id).forEach(line -> log.detail("warning: " + line)));
+            return reported(result(now, diff, Optional.empty(), "", List.of()));
+        }
+        if (request.untilHold && now.isHeld()) {
+            caller.report(result(now, diff, Optional.of(DeployException.Code.HELD), "", List.of()));
+            throw ReleaseProgress.held(now);
+        }
+        boolean late = now.problem().map(Release.Problem::isLate).orElse(true);
+        String reason =
+                reason(now.problem(), now.stage().isPresent() || !now.jobs().isEmpty());
+        log.line("failed: " + reason);
+        now.problem()
+                .map(Release.Problem::message)
+                .filter(message -> !message.equals(reason))
+                .ifPresent(message -> log.detail("the cluster reports: " + message));
+        List<ReleaseResult.FailedTask> failedTasks =
+                new FailureReport(client).failedTasks(watch.failures(), watch.previous());
+        failedTasks.forEach(this::report);
+        boolean rollsBack = now.deployments().size() > 1;
+        DeployException failure = rollsBack
+                ? rolledBack(now, reason)
+                : new DeployException(
+                        late ? DeployException.Code.TIMED_OUT : DeployException.Code.FAILED,
+                        desired.id() + " was not released: " + reason + ".\n" + release.describe(now) + ".");
+        caller.report(result(now, diff, Optional.of(failure.code()), reason, failedTasks));
+        throw failure.ofRelease(now.id());
+    }
+
+    private DeployException rolledBack(Release rollingBack, String reason) {
+        log.line("rolling back");
+        Release now = rollingBack.hasEnded() ? rollingBack : watch.await(rollingBack, request.policy.timeout(), false);
+        if (now.state().equals(Release.ROLLED_BACK)) {
+            String state = before.isEmpty() ? "removed again, because there was no previous version" : "rolled back";
+            log.line(state + (before.isEmpty() ? "" : ": " + watch.summary()));
+            return new DeployException(
+                    DeployException.Code.ROLLED_BACK,
+                    desired.id() + " was not released: " + reason + ".\nIt is " + state + ".");
+        }
+        return new DeployException(
+                DeployException.Code.FAILED,
+                desired.id() + " was not released: " + reason + ".\nThe rollback failed, too: "
+                        + reason(now.rollbackProblem(), false) + ".\n'"
+                        + desired.statusCommand(desired.ids().get(0))
+                        + "' shows its state.");
+    }
+
+    /** Without a problem the cluster has not answered in time. */
+    private String reason(Optional<Release.Problem> problem, boolean staged) {
+        return problem.filter(one -> staged || !one.isLate())
+                .map(Release.Problem::message)
+                .orElseGet(() -> "it was not live after " + Format.duration(request.policy.timeout()) + ": "
+                        + watch.summary(watch.previous()));
+    }
+
+    private void report(ReleaseResult.FailedTask failedTask) {
+        String owner = desired.ids().stream()
+                .filter(id -> failedTask.task().startsWith(id.substring(1).replace('/', '_') + "."))
+                .reduce((one, other) -> one.length() > other.length() ? one : other)
+                .map(id -> "of " + id)
+                .orElse(failedTask.task());
+        log.detail("task " + owner + " on " + failedTask.host() + ": " + failedTask.reason());
+        for (LastOutput output : failedTask.outputs()) {
+            log.detail("the last lines of its " + output.file() + ":");
+            output.lines().forEach(line -> log.detail("| " + line));
+        }
+    }
+
+    /** One line for each app with its changes. */
+    private List<String> differences(ReleaseDiff diff) {
+        return Stream.concat(
+                        desired.ids().stream().map(diff::line),
+                        request.policy.jobs().stream().map(JobSpecification::describe))
+                .toList();
+    }
+
+    /** Only for dry runs, because many people can read a build log. */
+    private List<String> fileDifferences() {
+        return desired.apps().stream()
+                .filter(app -> !present(app).isMissing())
+                .flatMap(app ->
+                        FileDiff.between(present(app), app).lines(app.get("id").text("")).stream())
+                .toList();
+    }
+
+    private Json present(Json app) {
+        App present = before.get(app.get("id").text(""));
+        return present == null ? Json.MISSING : present.json();
+    }
+
+    private String address(App app) {
+        return url + (app.isPod() ? "/v2/pods" + app.id() + "::" : "/v2/apps" + app.id() + "/") + "versions/"
+                + app.version();
+    }
+
+    private ReleaseResult result(
+            Release release,
+            ReleaseDiff diff,
+            Optional<DeployException.Code> failure,
+            String why,
+            List<ReleaseResult.FailedTask> culprits) {
+        List<ReleaseResult.Workload> apps = watch.last().apps().stream()
+                .map(app -> new ReleaseResult.Workload(
+                        app.id(),
+                        app.isPod(),
+                        app.version(),
+                        address(app),
+                        release.urls(app.id()),
+                        Optional.ofNullable(before.get(app.id())).map(App::version),
+                        !diff.isUnchanged(app)))
+                .toList();
+        return new ReleaseResult(release.id(), failure, log.elapsed(), apps, why, culprits);
+    }
+}

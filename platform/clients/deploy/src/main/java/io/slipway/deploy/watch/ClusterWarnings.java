@@ -1,0 +1,70 @@
+package io.slipway.deploy.watch;
+
+import io.slipway.client.ReleasePlan;
+import io.slipway.client.ReleasePlan.CodedWarning;
+import io.slipway.deploy.Caller;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Passes on each warning of the cluster once: a dry run before a change has the same ones. Thread-safe. */
+public final class ClusterWarnings implements Consumer<String> {
+    private final Caller caller;
+    private final Set<String> seen = new HashSet<>();
+    private Predicate<CodedWarning> needless = warning -> false;
+    private @Nullable List<String> held;
+
+    public ClusterWarnings(Caller caller) {
+        this.caller = caller;
+    }
+
+    /** From now on, {@link #sifted} drops these. */
+    public synchronized void drop(Predicate<CodedWarning> which) {
+        needless = which;
+    }
+
+    /** Sends a request about a release. Its warnings arrive as text, and wait until its answer has their codes. */
+    public synchronized ReleasePlan sifted(Supplier<ReleasePlan> request) {
+        List<String> texts = new ArrayList<>();
+        held = texts;
+        try {
+            ReleasePlan plan = request.get();
+            Stream.concat(
+                            plan.codedWarnings().stream(),
+                            plan.json().get("codedWarnings").isMissing()
+                                    ? texts.stream().map(CodedWarning::ofOlderMasters)
+                                    : Stream.empty())
+                    .filter(needless)
+                    .forEach(warning -> seen.add(warning.message()));
+            return plan;
+        } finally {
+            held = null;
+            texts.forEach(this::accept);
+        }
+    }
+
+    /** Sends a request whose warnings a later one repeats. */
+    public synchronized <T> T muted(Supplier<T> request) {
+        held = new ArrayList<>();
+        try {
+            return request.get();
+        } finally {
+            held = null;
+        }
+    }
+
+    @Override
+    public synchronized void accept(String warning) {
+        if (held != null) {
+            held.add(warning);
+        } else if (seen.add(warning)) {
+            caller.warn(warning + (warning.endsWith("?") ? "" : "."));
+        }
+    }
+}

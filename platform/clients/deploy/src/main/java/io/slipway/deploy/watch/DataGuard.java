@@ -1,0 +1,118 @@
+package io.slipway.deploy.watch;
+
+import io.slipway.client.ClientException;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Volumes.Volume;
+import io.slipway.runtime.text.Format;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Every command that deletes data passes here before it asks. It lists the volumes at stake with the age of their last
+ * backups, also when the question is answered by an option.
+ *
+ * @param notes gets the lines for the user
+ * @param insists whether a failure to list the volumes ends the operation
+ */
+public record DataGuard(SlipwayClient client, Instant now, Consumer<String> notes, boolean insists) {
+    /** For an operation that goes on without the list if the masters cannot tell. */
+    public DataGuard(SlipwayClient client, Instant now, Consumer<String> notes) {
+        this(client, now, notes, false);
+    }
+    /** The volumes within a path or mounted there. */
+    public List<Volume> volumes(String path) {
+        try {
+            return client.volumes().list(path, true).volumes();
+        } catch (ClientException e) {
+            if (insists) {
+                throw e;
+            } else if (e.status() != 404) { // masters of 0.1.0 have no such list
+                notes.accept("slipway: warning: cannot list the volumes: " + e.getMessage());
+            }
+            return List.of();
+        }
+    }
+
+    /** For {@code --wipe} of the app, pod or group with this id. Returns the volumes that stay. */
+    public List<Volume> wiping(String path, List<String> members) {
+        Map<Boolean, List<Volume>> all = volumes(path).stream()
+                .filter(one -> !one.kind().equals("host"))
+                .collect(Collectors.partitioningBy(one -> isWiped(one, path, members)));
+        List<Volume> wiped = all.getOrDefault(true, List.of());
+        Map<Boolean, List<Volume>> rest = all.getOrDefault(false, List.of()).stream()
+                .collect(Collectors.partitioningBy(one -> wiped.stream()
+                        .anyMatch(other -> one.agentId().equals(other.agentId())
+                                && one.id().matches(Pattern.quote(other.id()) + "@\\d{8}T.*"))));
+        deleting(Stream.concat(wiped.stream(), rest.getOrDefault(true, List.of()).stream())
+                .toList());
+        List<Volume> staying = rest.getOrDefault(false, List.of());
+        list("These stay, until 'slipway volume remove' deletes them:", staying);
+        return staying;
+    }
+
+    /** The rule of the scheduler. */
+    private static boolean isWiped(Volume volume, String path, List<String> members) {
+        return volume.names().isEmpty()
+                ? volume.instance().isPresent() && members.contains(volume.app())
+                : volume.users().stream().allMatch(user -> (user + "/").startsWith(path + "/"));
+    }
+
+    /** Lists volumes that are deleted whole. */
+    public void deleting(List<Volume> volumes) {
+        list(
+                "This deletes the data of:",
+                volumes.stream().filter(one -> !one.kind().equals("host")).toList());
+    }
+
+    /** Lists the volumes of a service that a part of its data is deleted from. */
+    public void deletingFrom(String service) {
+        list(
+                "The data is in:",
+                volumes(service).stream()
+                        .filter(one -> one.state().equals("in-use"))
+                        .toList());
+    }
+
+    /** The volumes on record of the node with this id. */
+    public List<Volume> onNode(String agentId) {
+        return volumes("/").stream()
+                .filter(one -> one.agentId().equals(agentId) && one.isRecorded())
+                .toList();
+    }
+
+    /** Lists what the cluster loses with a node. */
+    public void losingNode(String agentId) {
+        list(
+                "The cluster loses these with the node. Their users wait until each is restored or removed:",
+                onNode(agentId));
+    }
+
+    /** Prints nothing without volumes. */
+    public void list(String heading, List<Volume> volumes) {
+        if (!volumes.isEmpty()) {
+            notes.accept(heading);
+            volumes.forEach(one -> notes.accept("  "
+                    + (one.kind().equals("host") ? one.path() + " of " + one.app() : one.title()) + " on " + one.host()
+                    + one.usedBytes().map(used -> ", " + bytes(used)).orElse("") + ", " + backup(one, now)));
+        }
+    }
+
+    /** The age of a volume's last good backup. */
+    public static String backup(Volume volume, Instant now) {
+        return "last backup: "
+                + volume.lastBackup()
+                        .map(time -> Format.duration(Duration.between(time, now)) + " ago")
+                        .orElse("none");
+    }
+
+    /** A size for people. */
+    public static String bytes(long bytes) {
+        return bytes < 1 << 20 ? (bytes + 1023) / 1024 + " KiB" : Format.mebibytes(bytes / (double) (1 << 20));
+    }
+}

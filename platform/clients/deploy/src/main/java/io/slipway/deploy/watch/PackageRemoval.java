@@ -1,0 +1,49 @@
+package io.slipway.deploy.watch;
+
+import io.slipway.client.ClientException;
+import io.slipway.client.Packages;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import io.slipway.deploy.Caller;
+import java.time.Duration;
+
+/**
+ * Waits for the end of removed packages: the scheduler no longer lists them, but keeps their ids until their tasks have
+ * stopped.
+ */
+public record PackageRemoval(Caller caller, SlipwayClient client, Duration limit) {
+
+    /** Waits until the tasks of the app or group {@code id} have stopped. */
+    public void await(String id) {
+        new Poller(caller)
+                .until(
+                        id + " to stop",
+                        limit,
+                        () -> ended(id)
+                                ? Poller.Status.done("")
+                                : Poller.Status.pending("waiting for the tasks of " + id + " to stop"),
+                        () -> "'slipway app tasks' shows what is still running.");
+    }
+
+    private boolean ended(String id) {
+        return InstalledApps.of(client, id).isEmpty()
+                && client.deployments().list().stream()
+                        .flatMap(deployment -> deployment.affectedApps().stream())
+                        .noneMatch(app -> app.equals(id) || app.startsWith(id + "/"));
+    }
+
+    /** Installs a package. If its id belongs to a package that is being removed, waits for that first. */
+    public Json install(Packages.Installation order) {
+        try {
+            return client.packages().install(order);
+        } catch (ClientException e) {
+            String id = e.body().at("data", "appId").text("");
+            boolean taken = id.isEmpty() || !InstalledApps.of(client, id).isEmpty();
+            if (taken || !e.type().equals("PackageAlreadyInstalled")) {
+                throw e;
+            }
+            await(id);
+            return client.packages().install(order);
+        }
+    }
+}

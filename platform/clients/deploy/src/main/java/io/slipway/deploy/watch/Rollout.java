@@ -1,0 +1,164 @@
+package io.slipway.deploy.watch;
+
+import io.slipway.client.App;
+import io.slipway.client.Change;
+import io.slipway.client.Deployment;
+import io.slipway.client.Pod;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
+import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
+import io.slipway.deploy.Caller;
+import io.slipway.runtime.text.Format;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Waits for the end of a deployment. */
+public final class Rollout {
+    private final Caller caller;
+    private final SlipwayClient client;
+
+    /** @param client of the cluster with the deployment */
+    public Rollout(Caller caller, SlipwayClient client) {
+        this.caller = caller;
+        this.client = client;
+    }
+
+    /**
+     * Returns when the deployment has finished and the apps are ready.
+     *
+     * @param apps the apps that it changes
+     * @throws DeployException with the reasons if it times out, or ends before the apps are ready
+     */
+    public void await(Change change, List<String> apps, Duration limit) {
+        if (change.deploymentId().isEmpty()) {
+            return;
+        }
+        Obstacles report = new Obstacles(client, caller.clock().now());
+        new Poller(caller)
+                .until(
+                        "deployment " + change.deploymentId(),
+                        limit,
+                        () -> poll(change.deploymentId(), apps),
+                        () -> String.join("\n", obstacles(report, apps))
+                                + "\nIt is still running; cancel it with 'slipway deployment cancel "
+                                + change.deploymentId() + "'.");
+        apps.forEach(id -> awaitPlan(id, limit));
+        for (String id : apps) {
+            Optional<App> app = client.apps().find(id);
+            if (app.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
+                    .isPresent()) {
+                warnOfNodes(id, app.get().behind());
+            } else if (app.isPresent() && !app.get().ready()) {
+                throw new DeployException("the deployment of " + id + " ended before the app was ready: "
+                        + Obstacles.summary(app.get()) + "\n" + String.join("\n", report.ofApp(id)));
+            }
+            Optional<Pod> pod =
+                    app.isPresent() ? Optional.empty() : client.pods().find(id);
+            if (pod.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
+                    .isPresent()) {
+                warnOfNodes(id, pod.get().behind());
+            } else if (pod.isPresent() && pod.get().running() < pod.get().wanted()) {
+                throw new DeployException(
+                        "the deployment of " + id + " ended before the pod was ready: " + summary(pod.get()));
+            }
+        }
+    }
+
+    private static boolean isOnEveryNode(Json status) {
+        return status.get("coverage").isObject();
+    }
+
+    private void warnOfNodes(String id, List<String> behind) {
+        new Obstacles(client, caller.clock().now()).passedOver(id, behind).forEach(line -> caller.warn(line));
+    }
+
+    /** Waits for the steps after the last restart: until then no other plan can restart nodes. */
+    private void awaitPlan(String id, Duration limit) {
+        new Poller(caller)
+                .until(
+                        "the last steps of the plan 'update'",
+                        limit,
+                        () -> client.apps()
+                                        .find(id)
+                                        .filter(app -> UpdatePlan.isRunning(client, app))
+                                        .isPresent()
+                                ? Poller.Status.pending(id + " is updated; its plan 'update' completes the last steps")
+                                : Poller.Status.done(""),
+                        () -> "All instances of " + id + " are updated. To see what the plan waits for:"
+                                + " 'slipway service " + id + " plan show update'.");
+    }
+
+    private Poller.Status poll(String deploymentId, List<String> apps) {
+        Optional<Deployment> deployment = client.deployments().find(deploymentId);
+        if (deployment.isEmpty()) {
+            return Poller.Status.done("");
+        }
+        List<String> parts = new ArrayList<>();
+        parts.add("step " + deployment.get().currentStep() + " of "
+                + deployment.get().totalSteps());
+        for (String id : apps) {
+            client.apps()
+                    .find(id)
+                    .map(app -> Obstacles.summary(app) + obstacle(app))
+                    .or(() -> client.pods().find(id).map(this::summary))
+                    .ifPresent(summary -> parts.add(id + " " + summary));
+        }
+        return Poller.Status.pending(String.join("; ", parts));
+    }
+
+    private String summary(Pod pod) {
+        return pod.running() + " of " + pod.wanted() + " running"
+                + Obstacles.ofPod(client, pod).stream()
+                        .findFirst()
+                        .map(text -> " (" + text + ")")
+                        .orElse("");
+    }
+
+    /** What its update plan or its next task is doing, or why the last task of this version failed or none started. */
+    private String obstacle(App app) {
+        return UpdatePlan.obstacles(client, app).stream()
+                .findFirst()
+                .or(() -> app.tasks().stream()
+                        .filter(task -> !task.running() && !task.message().isEmpty())
+                        .findFirst()
+                        .map(Task::message))
+                .or(() -> app.lastFailure()
+                        .filter(failure -> !app.ready()
+                                && !failure.preempted()
+                                && failure.version().equals(app.version()))
+                        .map(failure -> "the last task failed: " + failure.message()))
+                .or(() -> waiting(app))
+                .map(text -> " (" + text + ")")
+                .orElse("");
+    }
+
+    private Optional<String> waiting(App app) {
+        if (app.running() + app.staged() >= app.wanted()) {
+            return Optional.empty();
+        }
+        return client.queue()
+                .find(app.id())
+                .filter(entry -> entry.count() > 0)
+                .map(entry -> Format.count(entry.count(), "instance")
+                        + (entry.count() == 1 ? " is waiting: " : " are waiting: ")
+                        + WaitReasons.of(entry).get(0));
+    }
+
+    private List<String> obstacles(Obstacles report, List<String> apps) {
+        List<String> lines = new ArrayList<>();
+        for (String id : apps) {
+            List<String> found = client.pods()
+                    .find(id)
+                    .map(pod -> Obstacles.ofPod(client, pod))
+                    .orElseGet(() -> report.ofApp(id));
+            if (!found.isEmpty()) {
+                lines.add(id + ":");
+                found.forEach(line -> lines.add("  " + line));
+            }
+        }
+        return lines;
+    }
+}
