@@ -1,14 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { differences, merge, withValue } from '../../main/resources/io/slipway/ui/core/json.js';
-import { changedLines } from '../../main/resources/io/slipway/ui/core/linediff.js';
-
-test('config files are compared by their paths, and their texts by lines', () => {
-  const rows = differences({ files: [{ path: 'b', content: '1' }] }, { files: [{ path: 'a', secret: 's' }, { path: 'b', content: '2' }] });
-  assert.deepEqual(rows.map(row => row.path.join(' ')), ['files b content', 'files a secret']);
-  const lines = changedLines([...'abcdefgh'].join('\n'), [...'abcdeXghi'].join('\n'));
-  assert.equal(lines.map(line => line.sign + line.text).join(''), ' … c d e-f+X g h+i');
-});
+import { merge, withValue } from '../../main/resources/io/slipway/ui/core/json.js';
 
 test('merge keeps what each side has changed, added and removed', () => {
   const base = { mem: 32, instances: 1, env: { A: '1', B: '2' } };
@@ -40,5 +32,5 @@ test('removing the last field of an object removes the object, in a copy', () =>
   const before = { id: '/a', env: { A: '1' } };
   const after = withValue(before, ['env', 'A'], undefined);
   assert.deepEqual(after, { id: '/a' });
-  assert.deepEqual(differences(before, after), [{ path: ['env', 'A'], before: '1', after: undefined }]);
+  assert.deepEqual(before.env, { A: '1' });
 });

@@ -48,6 +48,7 @@ abstract class UiJourneys extends UiPart {
         ui.ask("Change what it asks for");
         ui.fill("CPUs", "0.2");
         ui.confirm("Deploy");
+        ui.confirm("Replace the running deployment");
 
         ui.seesStatus("Running");
         ui.sees("No instance waits");
@@ -89,10 +90,10 @@ abstract class UiJourneys extends UiPart {
     @Order(3)
     void anEditKeepsOtherFieldsAndMeetsAConflictAndIsRolledBack() {
         ui.open("/ui/service/shop/cart/-/edit");
-        String json = ui.field("JSON").inputValue();
-        ui.fill("JSON", json + "x");
+        String json = ui.field("JSON or YAML").inputValue();
+        ui.fill("JSON or YAML", json + "x");
         PlaywrightAssertions.assertThat(ui.field("Command")).isDisabled();
-        ui.fill("JSON", json.replace("YOUNGEST_FIRST", "OLDEST_FIRST").replace("of v1", "of v2"));
+        ui.fill("JSON or YAML", json.replace("YOUNGEST_FIRST", "OLDEST_FIRST").replace("of v1", "of v2"));
         ui.fill("Memory", "48");
         ui.page().reload();
         ui.sees("This is your draft");

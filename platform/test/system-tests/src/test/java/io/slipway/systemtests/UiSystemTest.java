@@ -75,6 +75,14 @@ class UiSystemTest {
 
     @Nested
     @Order(4)
+    class ShortForm extends UiShortForm {
+        ShortForm() {
+            super(UiSystemTest.this);
+        }
+    }
+
+    @Nested
+    @Order(5)
     class Roles extends UiRoles {
         Roles() {
             super(UiSystemTest.this);

@@ -1,4 +1,4 @@
-// Reads, changes, compares and merges JSON documents. Nothing is changed in place. A path is a list of names.
+// Reads, changes and merges JSON documents. Nothing is changed in place. A path is a list of names.
 export const isObject = value => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 const member = (value, name) =>
@@ -26,24 +26,6 @@ const names = (...objects) => [...new Set(objects.flatMap(Object.keys))];
 export function same(a, b) {
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((one, i) => same(one, b[i]));
   return isObject(a) && isObject(b) ? names(a, b).every(name => same(member(a, name), member(b, name))) : a === b;
-}
-
-const hasPaths = files => Array.isArray(files) && new Set(files.map(file => file?.path).filter(Boolean)).size === files.length;
-
-const byPath = files => Object.fromEntries(files.map(({ path, ...rest }) => [path, rest]));
-
-/** The fields that differ, each with `path`, `before` and `after`. */
-export function differences(before, after, path = []) {
-  if (same(before, after)) return [];
-  if (path.at(-1) === 'files' && hasPaths(before ?? []) && hasPaths(after ?? [])) {
-    return differences(byPath(before ?? []), byPath(after ?? []), path);
-  }
-  if (Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
-    return before.flatMap((one, i) => differences(one, after[i], [...path, i]));
-  }
-  const [a, b] = [before ?? {}, after ?? {}];
-  if (!isObject(a) || !isObject(b) || !names(a, b).length) return [{ path, before, after }];
-  return names(a, b).flatMap(name => differences(member(a, name), member(b, name), [...path, name]));
 }
 
 /** Applies both sides' changes of `base`. Fields that both have changed are `conflicts`, and get the value of mine. */

@@ -155,7 +155,7 @@ function Form({ id }) {
     return { ...job, schedules: (job.schedules ?? []).map(({ nextRunAt, nextRuns, ...schedule }) => schedule) };
   };
   // Jobs have no version that the master could check, so the definition is compared just before it is replaced.
-  const save = async (job, { base }) => {
+  const save = async ({ definition: job }, { base }) => {
     if (id && !same(await load(), base)) throw new ApiError(412, `${id} has been changed in the meantime.`);
     await (id ? send('PUT', `/v0/scheduled-jobs/${encodeURIComponent(id)}`, job) : send('POST', '/v0/scheduled-jobs', job));
     announce(`Saved ${job.id}.`);

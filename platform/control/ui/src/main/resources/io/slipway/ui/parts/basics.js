@@ -92,7 +92,8 @@ export const Problem = ({ error }) => error && html`
   <div class="note bad" role="alert">
     ${error.message}
     ${error.details?.length > 0 && html`
-      <ul>${error.details.slice(0, 20).map(one => html`<li><code>${one.path}</code> ${one.text}</li>`)}</ul>`}
+      <ul>${error.details.slice(0, 20).map(one => html`
+        <li>${one.line > 0 && `Line ${one.line}: `}<code>${one.path}</code> ${one.text}</li>`)}</ul>`}
     ${error.requestId && html`<small>Request ${error.requestId}</small>`}
   </div>`;
 

@@ -1,46 +1,48 @@
-// The fields in which two documents differ.
+// What differs between definitions, as the masters have compared them.
 import { html } from 'htm/preact';
 import { useMemo, useState } from 'preact/hooks';
+import { useData } from '../core/data.js';
+import { compare } from '../core/definitions.js';
 import { number } from '../core/format.js';
-import { differences, pretty } from '../core/json.js';
-import { changedLines } from '../core/linediff.js';
-import { Folded } from './basics.js';
+import { pretty } from '../core/json.js';
+import { Folded, Loaded } from './basics.js';
 import { Table } from './table.js';
 
 const STEP = 100;
+const LINES_MAX = 1000;
+const TONES = { '-': 'bad', '+': 'ok' };
 
-export const Value = ({ of, kind }) => (of === undefined ? html`<span class="soft">not set</span>` : html`
+export const Value = ({ of, kind }) => (of == null ? html`<span class="soft">not set</span>` : html`
   <pre class="value ${kind}"><${Folded} text=${typeof of === 'string' && of ? of : pretty(of)} /></pre>`);
 
-export const FIELD = { name: 'Field', cell: row => html`<code class="name">${row.path.join('.')}</code>` };
+export const FIELD = { name: 'Field', cell: row => html`<code class="name">${[row.path].flat().join('.')}</code>` };
 
-const LINES_MAX = 1000;
+const FileLines = ({ of }) => of.length > 0 && html`
+  <div class="lines">
+    ${of.slice(0, LINES_MAX).map(line => html`<pre class="value ${TONES[line[0]] ?? ''}">${line}</pre>`)}
+    ${of.length > LINES_MAX && html`<span class="soft">and ${number(of.length - LINES_MAX)} more lines</span>`}
+  </div>`;
 
-const isText = ({ before, after }) => typeof before === 'string' && typeof after === 'string' && (before + after).includes('\n');
-
-/** One side of a difference. Of a text with lines, only the changed ones are marked. */
-function Side({ row, side, sign, kind }) {
-  const lines = useMemo(
-    () => isText(row) && changedLines(row.before, row.after).filter(line => line.sign === ' ' || line.sign === sign),
-    [row.before, row.after]);
-  if (!lines) return html`<${Value} of=${row[side]} kind=${kind} />`;
-  return html`
-    ${lines.slice(0, LINES_MAX).map(line => html`<pre class="value ${line.sign === sign ? kind : ''}">${line.sign} ${line.text}</pre>`)}
-    ${lines.length > LINES_MAX && html`<span class="soft">and ${number(lines.length - LINES_MAX)} more lines</span>`}`;
-}
-
-export function Diff({ before, after, names = ['Before', 'After'], none = 'There is no difference.' }) {
-  const rows = useMemo(() => differences(before, after), [before, after]);
+/** @param of one answer of `compare` */
+export function Comparison({ of, names = ['Before', 'After'], none = 'There is no difference.' }) {
+  const rows = of.differences;
   const [shown, setShown] = useState(STEP);
   const columns = [
     FIELD,
-    { name: names[0], cell: row => html`<${Side} row=${row} side="before" sign="-" kind="bad" />` },
-    { name: names[1], cell: row => html`<${Side} row=${row} side="after" sign="+" kind="ok" />` },
+    { name: names[0], cell: row => html`<${Value} of=${row.before} kind="bad" />` },
+    { name: names[1], cell: row => html`<${Value} of=${row.after} kind="ok" />` },
   ];
   return html`
     <${Table} label="Differences" columns=${columns} rows=${rows.slice(0, shown)} none=${none} />
     ${rows.length > shown && html`
       <button type="button" class="link" onClick=${() => setShown(shown + STEP)}>
         Show more of the other ${number(rows.length - shown)}
-      </button>`}`;
+      </button>`}
+    <${FileLines} of=${of.files} />`;
+}
+
+export function Diff({ before, after, names, none }) {
+  const key = useMemo(() => JSON.stringify([before, after]), [before, after]);
+  const state = useData(key, { load: signal => compare([{ id: after.id, before, after }], signal), once: true });
+  return html`<${Loaded} state=${state}>${([one]) => html`<${Comparison} of=${one} names=${names} none=${none} />`}<//>`;
 }

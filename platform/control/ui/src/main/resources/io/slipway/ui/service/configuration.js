@@ -9,7 +9,7 @@ import { may } from '../core/session.js';
 import { Action } from '../parts/actions.js';
 import { Card, Copy, Empty, Folded, Loaded } from '../parts/basics.js';
 import { Diff } from '../parts/diff.js';
-import { definition, replace, versions, withInstances } from './operations.js';
+import { definition, planRollback, rollBack, versions } from './operations.js';
 
 const useVersion = (service, version) => useData(version ? `${service.id} ${version}` : null, {
   load: signal => definition(service, version, signal), once: true,
@@ -26,15 +26,20 @@ function VersionChoice({ label, name, all, value }) {
     </label>`;
 }
 
-function Restore({ service, spec, version, earlier }) {
-  const target = useMemo(() => withInstances(service, earlier), [earlier, service.instances]);
-  const run = values => replace(service, target, values).then(() => go(links.service(service.id)));
+function Plan({ service, spec, version }) {
+  const state = useData(`rollback ${service.id} ${version}`, { load: signal => planRollback(service, version, signal), once: true });
+  return html`
+    <${Loaded} state=${state}>${target => html`<${Diff} before=${spec} after=${target} names=${['Now', 'After the rollback']} />`}<//>`;
+}
+
+function Restore({ service, spec, version }) {
+  const run = ({ force }) => rollBack(service, version, force).then(() => go(links.service(service.id)));
   return html`
     <a class="button small" href=${links.service(service.id, 'edit', { from: version })}>Edit from this version</a>
     <${Action} label="Roll back to this version" title="Roll back to ${moment(version)}" confirm="Roll back"
       kind="small" forcible run=${run} done="Rolling back ${service.id}.">
-      <p>The number of instances does not change.</p>
-      <${Diff} before=${spec} after=${target} names=${['Now', 'After the rollback']} />
+      <p>It is a release. The number of instances does not change.</p>
+      <${Plan} service=${service} spec=${spec} version=${version} />
     <//>`;
 }
 
@@ -44,7 +49,7 @@ function Versions({ service, spec, all, query }) {
   const [older, newer] = [useVersion(service, from), useVersion(service, to)];
   const text = useMemo(() => newer.data && pretty(newer.data), [newer.data]);
   const restore = older.data && from !== all[0] && may.change(service.id)
-    && html`<${Restore} service=${service} spec=${spec} version=${from} earlier=${older.data} />`;
+    && html`<${Restore} service=${service} spec=${spec} version=${from} />`;
   return html`
     <${Card} title="Changes">
       ${all.length < 2 ? html`<${Empty}>It has only one version.<//>` : html`

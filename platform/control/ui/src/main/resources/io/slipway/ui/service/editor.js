@@ -1,7 +1,7 @@
-// Creates and edits apps and pods, with the same form.
+// Creates and edits apps and pods, with the same form. Each change is a release, as that of `slipway deploy`.
 import { html } from 'htm/preact';
 import { useMemo, useState } from 'preact/hooks';
-import { ApiError, exchange, get, withQuery } from '../core/api.js';
+import { ApiError, get } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
@@ -11,8 +11,8 @@ import { appSections, blankContainer, podSections } from '../forms/sections.js';
 import { announce, groupCrumbs, Heading, Loaded, Note, Tabs } from '../parts/basics.js';
 import { Fits, forecast } from '../parts/forecast.js';
 import { Undone } from '../parts/source.js';
-import { definition, detailsPath, replace, withInstances } from './operations.js';
-import { AT_ONCE, release, Strategy } from './strategy.js';
+import { definition, detailsPath, forced, withInstances } from './operations.js';
+import { AS_DEFINED, release, Strategy } from './strategy.js';
 
 /** A document with containers is a pod, also when it has been pasted into the form of an app. */
 const isPod = spec => 'containers' in spec;
@@ -20,17 +20,32 @@ const isPod = spec => 'containers' in spec;
 const sections = isNew => spec => (isPod(spec) ? podSections : appSections)(spec, isNew);
 
 /** The answer of a dry run, and whether its instances find room. */
-async function verdict(spec, { warnings }, signal) {
-  return html`
+async function dryRun(reading, headers, signal) {
+  const { data, warnings } = await release(reading, AS_DEFINED, { dryRun: 'true', force: 'true', headers, signal });
+  const verdict = html`
     <span>It is valid.</span>
-    <${Fits} of=${await forecast(spec, signal)} />
-    ${warnings && html`<small class="wait">${sentence(warnings)}</small>`}`;
+    <${Fits} of=${await forecast(reading.release.apps, signal)} />
+    ${[warnings, ...data.warnings].filter(Boolean).map(text => html`<small class="wait">${sentence(text)}</small>`)}`;
+  return { verdict, changes: data.changes };
 }
 
-function deployed(id, { warnings }) {
-  announce(`Deploying ${id}. ${sentence(warnings)}`);
-  go(links.service(id));
+/** Goes to where it can be followed. */
+async function deploy(reading, strategy, how) {
+  const { data, warnings } = await release(reading, strategy, how);
+  const ids = data.apps.map(one => one.id);
+  announce(`Releasing ${ids.join(', ')}. ${sentence(warnings)}`);
+  go(ids.length > 1 || strategy.kind || data.stage ? links.release(data.id) : links.service(ids[0]));
 }
+
+/** Returns the reading, if it is that of services, or with an `id` that of only this one. */
+function ofService(reading, id) {
+  if (reading.kind === 'job') throw new ApiError(422, 'This is a job. Create it under Jobs.');
+  const ids = reading.release.apps.map(one => one.id).join(', ');
+  if (id && ids !== id) throw new ApiError(422, `This defines ${ids}, not ${id}. Correct its id, or create a new service.`);
+  return reading;
+}
+
+const NEW = { 'If-None-Match': '*' };
 
 export function Page({ query }) {
   const kind = query.kind === 'pod' ? 'pod' : 'app';
@@ -38,8 +53,6 @@ export function Page({ query }) {
   const base = kind === 'pod'
     ? { id, scaling: { kind: 'fixed', instances: 1 }, containers: [blankContainer('main')] }
     : { id, instances: 1, cpus: 0.1, mem: 128 };
-  const post = (body, dryRun, signal) =>
-    exchange('POST', withQuery(isPod(body) ? '/v2/pods' : '/v2/apps', { dryRun }), { body, signal });
   const tabs = [['app', 'App: one container'], ['pod', 'Pod: several containers']]
     .map(([one, name]) => ({ id: one, name, to: here({ kind: one }) }));
   return html`
@@ -47,14 +60,14 @@ export function Page({ query }) {
     ${!may.develop() ? html`<${Note}>Your roles do not allow that. An admin can make you a developer.<//>` : html`
       <${Tabs} of=${tabs} current=${kind} label="Kind" />
       <${DocumentEditor} key=${kind} name="new ${kind}" start=${{ base }} sections=${sections(true)} label="Deploy"
-        trial=${async (spec, signal) => verdict(spec, await post(spec, 'true', signal), signal)}
-        save=${spec => post(spec).then(answer => deployed(answer.data.id, answer))} cancel=${links.group('/')} />`}`;
+        trial=${(reading, signal) => dryRun(ofService(reading), NEW, signal)}
+        save=${reading => deploy(ofService(reading), AS_DEFINED, { headers: NEW })} cancel=${links.group('/')} />`}`;
 }
 
 /** @param from an earlier version to begin with */
 export function Edit({ service, source, from }) {
   const opened = useMemo(() => service, []);
-  const [strategy, setStrategy] = useState(AT_ONCE);
+  const [strategy, setStrategy] = useState(AS_DEFINED);
   const load = async signal => ({
     version: opened.version,
     base: await definition(opened, opened.version, signal),
@@ -64,16 +77,9 @@ export function Edit({ service, source, from }) {
     const now = await get(detailsPath(service.id));
     return { version: now.version, base: await definition(now) };
   };
-  const trial = async (spec, signal) =>
-    verdict(spec, await replace(service, spec, { dryRun: 'true', force: true, signal }), signal);
-  const save = async (spec, how) => {
-    if (!strategy.kind) return deployed(service.id, await replace(service, spec, how));
-    // Releases take no expected version, so it is compared just before.
-    if ((await current()).version !== how.version) throw new ApiError(412, `${service.id} has been changed in the meantime.`);
-    const { data, warnings } = await release(spec, strategy, how);
-    announce(`Releasing ${service.id}. ${sentence(warnings)}`);
-    return go(links.release(data.id));
-  };
+  const trial = (reading, signal) => dryRun(ofService(reading, service.id), {}, signal);
+  const save = (reading, { version, force }) =>
+    deploy(ofService(reading, service.id), strategy, { force: forced(service, force), headers: { 'If-Match': `"${version}"` } });
   const name = `edit ${service.id} ${from ?? ''}`;
   return html`
     <${Heading} title="Edit ${service.id}" crumbs=${groupCrumbs(service.id)} />

@@ -1,5 +1,5 @@
 // What can be done with an app or a pod. A `service` is its row in the overview API.
-import { escaped, exchange, get, OVERVIEW, send, withQuery } from '../core/api.js';
+import { escaped, get, OVERVIEW, send, withQuery } from '../core/api.js';
 import { valueAt, withValue } from '../core/json.js';
 
 /** How far back Resume looks for the number of instances. */
@@ -15,22 +15,22 @@ export const detailsPath = id => `${OVERVIEW}/services${escaped(id)}`;
 /** Newest first. */
 export const versions = (service, signal) => get(versionsPath(service), signal).then(all => all.versions ?? all);
 
+const timeless = ({ version, versionInfo, ...rest }) => rest;
+
 /** The definition without its times, as it can be sent again. */
-export async function definition(service, at = service.version, signal = undefined) {
-  const { version, versionInfo, ...rest } = await get(`${versionsPath(service)}/${at}`, signal);
-  return rest;
-}
+export const definition = (service, at = service.version, signal = undefined) =>
+  get(`${versionsPath(service)}/${at}`, signal).then(timeless);
 
 /** A deployment that only changes this service is replaced without a question; others are not. */
-const forced = (service, force) => String(Boolean(force
+export const forced = (service, force) => String(Boolean(force
   || (service.deployments?.length > 0 && !service.release && service.deployments.every(one => one.serviceCount === 1))));
 
-/** Replaces the definition. Fails with 412 unless `version` is the present one. */
-export function replace(service, body, { version = service.version, force, dryRun, signal } = {}) {
-  const query = { partialUpdate: 'false', force: forced(service, force), dryRun };
-  const headers = dryRun ? {} : { 'If-Match': `"${version}"` };
-  return exchange('PUT', withQuery(path(service), query), { body, headers, signal });
-}
+const rollbackPath = service => `/slipway/v1/workloads${escaped(service.id)}/rollback`;
+
+/** The definition that a rollback would release. It fails if that would run without a volume or a secret. */
+export const planRollback = async (service, to, signal) => timeless((await get(withQuery(rollbackPath(service), { to }), signal)).apps[0]);
+
+export const rollBack = (service, to, force) => send('POST', withQuery(rollbackPath(service), { to, force: forced(service, force) }));
 
 /** Changes some fields of an app. */
 export const change = (service, fields, force) =>
@@ -40,7 +40,8 @@ export async function scale(service, instances, force) {
   if (!isPod(service)) return change(service, { instances }, force);
   // Without its version, the number would only be the start value of an autoscaled pod.
   const pod = { ...await definition(service), version: service.version };
-  return replace(service, withValue(pod, instancesPath(service), instances), { force });
+  return send('PUT', withQuery(path(service), { force: forced(service, force) }), withValue(pod, instancesPath(service), instances),
+    { 'If-Match': `"${service.version}"` });
 }
 
 /** Starts as many instances as it had before it was stopped. */

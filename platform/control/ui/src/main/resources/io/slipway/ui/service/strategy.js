@@ -1,27 +1,29 @@
-// How an edited definition replaces the running one: at once, or by one of the kinds of release.
+// How an edited definition replaces the running one: always by a release.
 import { html } from 'htm/preact';
 import { exchange, withQuery } from '../core/api.js';
 import { Card } from '../parts/basics.js';
 
 const KINDS = {
-  '': ['Deployment', 'Instances are replaced. It stays where it is if the new ones fail.'],
+  '': ['From the definition', 'Its field "release" decides. Without one, instances are replaced, and stay if the new ones fail.'],
   rolling: ['Rolling release', 'Instances are replaced, and the old version returns if the new one fails.'],
   canary: ['Canary', 'A few new instances get a share of the requests first.'],
   'blue-green': ['Blue-green', 'All new instances start beside the old ones, and then get all requests.'],
 };
 
-export const AT_ONCE = { kind: '', weight: 10, approval: true, checked: true };
+export const AS_DEFINED = { kind: '', weight: 10, approval: true, checked: true };
 
 const isStaged = ({ kind }) => kind === 'canary' || kind === 'blue-green';
 
-export function release(spec, how, { force }) {
+/** Sends the release of a reading. A chosen strategy replaces that of the definition, with its steps and checks. */
+export function release({ release: defined, parameters }, how, { force, dryRun, headers, signal }) {
   const step = how.kind === 'canary' ? { weight: Number(how.weight) } : { weight: 0 };
   const stages = isStaged(how) && {
     steps: [{ ...step, approval: how.approval, holdSeconds: how.approval || how.kind !== 'canary' ? 0 : 60 }],
     ...(!how.checked && { checks: [] }),
   };
-  const body = { apps: [spec], strategy: how.kind, autoRollback: true, ...stages };
-  return exchange('POST', withQuery('/slipway/v1/releases', { force: String(Boolean(force)) }), { body });
+  const { apps, jobs, timeoutSeconds, maxFailures } = defined;
+  const body = how.kind ? { apps, jobs, timeoutSeconds, maxFailures, strategy: how.kind, autoRollback: true, ...stages } : defined;
+  return exchange('POST', withQuery('/slipway/v1/releases', { ...parameters, force, dryRun }), { body, headers, signal });
 }
 
 export function Strategy({ how, onChange }) {
