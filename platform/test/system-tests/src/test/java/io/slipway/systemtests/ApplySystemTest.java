@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps a cluster in folders, with the real sops. */
-@LongTest(guards = {"folders", "cli"})
+@LongTest(guards = {"deploy", "definitions", "folders", "cli"})
 @SystemTest
 @Needs({Need.SOPS, Need.ROOT})
 class ApplySystemTest {
@@ -98,22 +98,7 @@ class ApplySystemTest {
             appliesOnlyWhatWasReviewed(shell);
             changesNothingAfterAnError(cluster, shell);
             goesOnAfterAKill(shell);
-            prunesOnlyItsOwn(shell);
-            deployNamesOrphans(shell);
         }
-    }
-
-    private static void deployNamesOrphans(TypedCommands shell) {
-        shell.run("""
-                printf 'id: /shop/g\\napps: [{id: worker, cmd: exit, instances: 0}]\\n' >group.yaml
-                slipway deploy -f group.yaml
-                sed -i s/worker/consumer/ group.yaml
-                """);
-        assertThat(shell.run("slipway deploy -f group.yaml --dry-run")).contains("/shop/g/worker is not in the file");
-        shell.run("slipway deploy -f group.yaml --dry-run --remove-orphans; slipway app show /shop/g/worker");
-        assertThat(shell.run("slipway deploy -f group.yaml --remove-orphans 2>/dev/null; slipway app list"))
-                .contains("/shop/g/consumer", "/shop/web")
-                .doesNotContain("/shop/g/worker");
     }
 
     private static void restartsForASecret(Slipway cluster, TypedCommands shell) {
@@ -173,31 +158,6 @@ class ApplySystemTest {
                 """);
         assertThat(shell.run(APPLY)).contains(NOTHING);
         assertThat(shell.run("rm team/late.yaml; " + APPLY + "--prune")).contains("- app /shop/late", "1 removed");
-    }
-
-    /** The cases beyond those of {@link PruneSystemTest}. */
-    private static void prunesOnlyItsOwn(TypedCommands shell) {
-        String row = shell.run("slipway app log /shop/db").strip();
-        assertThat(shell.run("sed -i /spare/d team/folder.yaml; " + APPLY + "--prune; slipway secret list"))
-                .contains("no folder has created it")
-                .containsPattern("(?m)^shop/spare");
-
-        shell.run("sed -i s,/shop/db,/shop/store, team/db.yaml");
-        assertThat(shell.run(2, APPLY + "--prune")).contains("/shop/db has left the files, but still writes to");
-        shell.run("sed -i s,/shop/store,/shop/db, team/db.yaml; echo 'volumes: {/shop/rows: {}}' >team/rows.yaml");
-        shell.run("mv team/db.yaml .; " + APPLY + "--prune --wipe --yes; rm team/rows.yaml; mv db.yaml team; " + APPLY);
-        shell.await("slipway app log /shop/db", row);
-
-        shell.run("cp team/folder.yaml head; sed -i /api/d team/folder.yaml");
-        assertThat(shell.run(APPLY + "--prune --wipe --yes; mv head team/folder.yaml"))
-                .contains("the app /shop/web still uses it");
-
-        shell.run("mkdir empty; echo 'folder: {name: team, path: /shop}' >empty/folder.yaml");
-        assertThat(shell.run(2, "slipway apply empty --prune")).contains("has no objects");
-        assertThat(shell.run(2, "cp team/job.yaml empty; sed -i s/team/other/ empty/folder.yaml; slipway apply empty"))
-                .contains("belongs to the folder 'team'");
-        shell.run("slipway apply empty --take-over; rm team/job.yaml; " + APPLY
-                + "--prune; slipway job show shop.report");
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The daily work with a Compose application as a whole, and an engine that stops. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(guards = {"compose", "cli"})
+@LongTest(guards = {"deploy", "definitions", "compose", "cli"})
 @SystemTest
 class ComposeGroupSystemTest {
     private static final String BLOG = """

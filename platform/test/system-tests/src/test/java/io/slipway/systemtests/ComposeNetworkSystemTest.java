@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A team's Compose project, while its cluster gets the container network and closes teams. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(guards = {"compose", "frontdoor"})
+@LongTest(guards = {"deploy", "definitions", "compose", "frontdoor"})
 @SystemTest
 class ComposeNetworkSystemTest {
     private static final String FILE = """

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a Compose application on a laptop, and its published ports on a cluster. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.HAPROXY})
-@LongTest(guards = {"compose", "cli"})
+@LongTest(guards = {"deploy", "definitions", "compose", "cli"})
 @SystemTest
 class ComposeSystemTest {
     private static final String SHOP = """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Data follows the names of a Compose file's volumes through all ordinary edits, on agents that are not root. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(guards = {"compose", "agent", "volumes", "scheduler"})
+@LongTest(guards = {"deploy", "definitions", "compose", "agent", "volumes", "scheduler"})
 @SystemTest
 class ComposeVolumesSystemTest {
     private static final String FILE = """

@@ -124,10 +124,13 @@ class DumpRestoreSystemTest {
         }
         cli(0, "backup schedule --volumes --key-file " + folder.resolve("key") + " --to " + folder.resolve("store"));
 
-        assertThat(cli(0, "backup volume restore /late --yes")).contains("backup.restore", "slipway volume accept /late");
+        assertThat(cli(0, "backup volume restore /late --yes"))
+                .contains("backup.restore", "slipway volume accept /late");
         cli(0, "backup volume restore /plain --from /late --snapshot 1 --yes");
         for (String name : List.of("/package", "/files", "/pod")) {
-            assertThat(cli(0, "backup volume restore --yes " + name)).contains(" on ").doesNotContain("warning");
+            assertThat(cli(0, "backup volume restore --yes " + name))
+                    .contains(" on ")
+                    .doesNotContain("warning");
         }
         awaitRunning("package", 1);
         awaitText("/v2/apps/replicas", "backup.restore has ended with 2");

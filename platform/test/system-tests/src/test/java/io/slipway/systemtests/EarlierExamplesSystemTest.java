@@ -32,13 +32,13 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(guards = {"cli", "client"})
+    @LongTest(guards = {"deploy", "definitions", "cli", "client"})
     void allOfTheLastRelease() throws Exception {
         assertUnchangedSince(PreviousRelease.LAST, example -> true);
     }
 
     @Test
-    @LongTest(guards = {"cli", "client"})
+    @LongTest(guards = {"deploy", "definitions", "cli", "client"})
     void thoseOfTheSecondVersion() throws Exception {
         assertUnchangedSince(
                 PreviousRelease.V0_2,
@@ -46,7 +46,7 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(guards = {"cli", "jobs", "marathon-api"})
+    @LongTest(guards = {"deploy", "definitions", "cli", "jobs", "marathon-api"})
     void thoseOfTheFirstVersion() throws Exception {
         assertUnchangedSince(PreviousRelease.V0_1, example -> true);
     }

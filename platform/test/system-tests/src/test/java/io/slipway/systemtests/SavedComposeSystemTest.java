@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * both as named volumes. They are never replaced.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(guards = {"compose", "agent"})
+@LongTest(guards = {"deploy", "definitions", "compose", "agent"})
 @SystemTest
 class SavedComposeSystemTest {
     private static final Path SAVED = Checkout.path("platform/test/system-tests/src/test/resources/saved-compose");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code examples/shop} on a plain {@code slipway up} without root. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.SHOP_IMAGES, Need.CURL})
-@LongTest(guards = {"shop", "compose"})
+@LongTest(guards = {"deploy", "definitions", "shop", "compose"})
 @SystemTest
 class ShopExampleSystemTest {
     @Test

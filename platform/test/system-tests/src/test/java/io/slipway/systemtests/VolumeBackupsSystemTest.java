@@ -111,11 +111,14 @@ class VolumeBackupsSystemTest {
         }
         awaitIn("/shop/db", "echo $(ls data/) $(wc -l <afters)", "rows 3");
         assertThat(Commands.run(
-                        "sh", "-ec", cli("backup volume password /shop/db") + "restic --no-cache dump --tag good latest dump"))
+                        "sh",
+                        "-ec",
+                        cli("backup volume password /shop/db") + "restic --no-cache dump --tag good latest dump"))
                 .contains("two");
 
         Slipway developer = slipway.developer("dora", "/shop");
-        assertThat(developer.cli("backup", "volume", "password", "/shop/db").exitCode()).isNotZero();
+        assertThat(developer.cli("backup", "volume", "password", "/shop/db").exitCode())
+                .isNotZero();
         assertThat(developer
                         .cli("backup", "volume", "restore", "/shop/db", "--snapshot", "1", "--yes")
                         .out())
