@@ -47,7 +47,7 @@ abstract class UiJourneys extends UiPart {
         ui.inspect("service-waiting");
         ui.ask("Change what it asks for");
         ui.fill("CPUs", "0.2");
-        ui.confirm("Deploy");
+        ui.click("Deploy");
         ui.confirm("Replace the running deployment");
 
         ui.seesStatus("Running");
@@ -417,7 +417,7 @@ abstract class UiJourneys extends UiPart {
         send("PUT", "/v2/apps/ini", app.formatted(1));
         send("PUT", "/v2/apps/ini?force=true", app.formatted(2));
         ui.open("/ui/service/ini/-/configuration");
-        ui.sees("+ workers=2");
+        ui.sees("+workers=2");
         ui.picture("file-changes");
         ui.open("/ui/service/ini/-/edit");
         ui.page().locator("summary:has-text('Config files')").click();

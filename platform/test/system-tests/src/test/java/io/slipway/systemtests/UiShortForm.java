@@ -63,6 +63,7 @@ abstract class UiShortForm extends UiPart {
         ui.sees("It is valid");
         ui.inspect("yaml-changes");
         TypedCommands shell = slipway.shell(folder);
+        shell.environment().put("SLIPWAY_TOKEN", slipway.logIn("admin", AuthSystemTest.passwordIn(slipway)));
         Files.writeString(Files.createDirectories(folder.resolve("work")).resolve("hello.yaml"), changed);
         Files.copy(program, folder.resolve("work/Hello.java"));
         assertThat(ui.page().locator(".summary, .lines pre").allTextContents())
