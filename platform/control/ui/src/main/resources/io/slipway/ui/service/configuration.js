@@ -38,7 +38,7 @@ function Restore({ service, spec, version }) {
     <a class="button small" href=${links.service(service.id, 'edit', { from: version })}>Edit from this version</a>
     <${Action} label="Roll back to this version" title="Roll back to ${moment(version)}" confirm="Roll back"
       kind="small" forcible run=${run} done="Rolling back ${service.id}.">
-      <p>It is a release. The number of instances does not change.</p>
+      <p>It is a release. The number of instances does not change. To go back without a volume, edit from this version.</p>
       <${Plan} service=${service} spec=${spec} version=${version} />
     <//>`;
 }

@@ -11,7 +11,7 @@ import { appSections, blankContainer, podSections } from '../forms/sections.js';
 import { announce, groupCrumbs, Heading, Loaded, Note, Tabs } from '../parts/basics.js';
 import { Fits, forecast } from '../parts/forecast.js';
 import { Undone } from '../parts/source.js';
-import { definition, detailsPath, forced, withInstances } from './operations.js';
+import { definition, detailsPath, forced, timeless, withInstances } from './operations.js';
 import { AS_DEFINED, release, Strategy } from './strategy.js';
 
 /** A document with containers is a pod, also when it has been pasted into the form of an app. */
@@ -26,7 +26,8 @@ async function dryRun(reading, headers, signal) {
     <span>It is valid.</span>
     <${Fits} of=${await forecast(reading.release.apps, signal)} />
     ${[warnings, ...data.warnings].filter(Boolean).map(text => html`<small class="wait">${sentence(text)}</small>`)}`;
-  return { verdict, changes: data.changes };
+  const changes = data.changes.map(one => (one.before ? { ...one, before: timeless(one.before), after: timeless(one.after) } : one));
+  return { verdict, changes };
 }
 
 /** Goes to where it can be followed. */

@@ -15,7 +15,7 @@ export const detailsPath = id => `${OVERVIEW}/services${escaped(id)}`;
 /** Newest first. */
 export const versions = (service, signal) => get(versionsPath(service), signal).then(all => all.versions ?? all);
 
-const timeless = ({ version, versionInfo, ...rest }) => rest;
+export const timeless = ({ version, versionInfo, ...rest }) => rest;
 
 /** The definition without its times, as it can be sent again. */
 export const definition = (service, at = service.version, signal = undefined) =>
@@ -30,7 +30,9 @@ const rollbackPath = service => `/slipway/v1/workloads${escaped(service.id)}/rol
 /** The definition that a rollback would release. It fails if that would run without a volume or a secret. */
 export const planRollback = async (service, to, signal) => timeless((await get(withQuery(rollbackPath(service), { to }), signal)).apps[0]);
 
-export const rollBack = (service, to, force) => send('POST', withQuery(rollbackPath(service), { to, force: forced(service, force) }));
+/** Only a refusal by a deployment keeps the status 409, for which the user is offered to replace that. */
+export const rollBack = (service, to, force) => send('POST', withQuery(rollbackPath(service), { to, force: forced(service, force) }))
+  .catch(refusal => Promise.reject(Object.assign(refusal, refusal.status === 409 && !refusal.data?.deployments && { status: 422 })));
 
 /** Changes some fields of an app. */
 export const change = (service, fields, force) =>
