@@ -13,6 +13,10 @@ public final class DeployException extends RuntimeException {
     public enum Code implements io.slipway.runtime.codes.Code {
         /** It has failed, and was not rolled back. */
         FAILED(1),
+        /** The app or pod does not exist. */
+        NOT_FOUND(1),
+        /** The present state does not allow it, and nothing was changed. */
+        CONFLICT(1),
         /** The caller has stopped waiting for something that goes on in the cluster. */
         STILL_RUNNING(1),
         /** A file or an option is wrong, and nothing was changed. */

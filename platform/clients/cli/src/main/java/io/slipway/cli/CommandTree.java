@@ -55,6 +55,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -204,7 +205,9 @@ public final class CommandTree {
             }
         }
         if (noun.equals("backup") && List.of(args).contains(VOLUME) && !continuesBackup(List.of(args), VOLUME)) {
-            line.getSubcommands().get(noun).getCommandSpec().removeSubcommand(VOLUME);
+            Objects.requireNonNull(line.getSubcommands().get(noun))
+                    .getCommandSpec()
+                    .removeSubcommand(VOLUME);
         }
         return line.execute(literal(args));
     }
@@ -237,7 +240,8 @@ public final class CommandTree {
         line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
         WorkloadVerbs.addTo(line, factory);
         if (nouns.containsKey(VOLUME)) {
-            VolumeCommand.addFormerVerbs(line.getSubcommands().get(VOLUME), factory);
+            VolumeCommand.addFormerVerbs(
+                    Objects.requireNonNull(line.getSubcommands().get(VOLUME)), factory);
         }
         line.getSubcommands().values().forEach(Verbs::complete);
         Headings.addTo(line);

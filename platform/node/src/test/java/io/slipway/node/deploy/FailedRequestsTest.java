@@ -141,11 +141,7 @@ class FailedRequestsTest {
             assertThat(deployer(door).plan(after, wiping).entries())
                     .as("the third plan after %s", failure)
                     .isEmpty();
-            Set<String> wanted = new TreeSet<>(WANTED);
-            if (objects().contains(WIPED) && said("volume list --orphans")) {
-                wanted.add(WIPED);
-            }
-            assertThat(objects()).as("%s", failure).isEqualTo(wanted);
+            assertThat(objects()).as("%s", failure).containsExactlyInAnyOrderElementsOf(WANTED);
             assertThat(client.secrets().find(team + "/kept")).isEqualTo(secret);
             assertThat(client.apps()
                             .find("/" + team + "/web")
@@ -156,7 +152,7 @@ class FailedRequestsTest {
                     .contains("two");
             assertThat(before)
                     .contains(WIPED)
-                    .filteredOn(one -> !wanted.contains(one))
+                    .filteredOn(one -> !WANTED.contains(one))
                     .allSatisfy(gone -> assertThat(said(gone.equals(WIPED) ? "  /TEAM/rows" : "- " + gone))
                             .as("%s named before %s", gone, failure)
                             .isTrue());

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.client.App;
+import io.slipway.client.Release;
 import io.slipway.client.SlipwayClient;
+import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.DeployOptions;
 import io.slipway.deploy.Deployer;
 import io.slipway.node.policy.PolicyCluster;
+import io.slipway.testing.Await;
 import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -193,5 +196,41 @@ class PruningTest {
                 .content()
                 .contains("admin")
                 .doesNotContain("slipway-installer");
+    }
+
+    @Test
+    void anAppOfARunThatWasKilledIsPruned() throws IOException {
+        write("late", "{id: /TEAM/late, cmd: exit, instances: 0}");
+        Deployer killed = new Deployer(
+                cluster.as(PolicyCluster.ADMIN),
+                cluster.url(),
+                Caller.ofProcess(event -> {
+                    if (event.text().contains("started deployment")) {
+                        throw new IllegalStateException("killed");
+                    }
+                }),
+                false);
+        assertThatThrownBy(() -> killed.apply(root.resolve(team), new DeployOptions()))
+                .hasMessage("killed");
+        Await.until(
+                "the end of its release",
+                () -> client.releases().list().stream().allMatch(Release::hasEnded));
+        delete("late");
+
+        assertThat(apply(true, false)).contains("- app /TEAM/late");
+    }
+
+    @Test
+    void theIdOfACreationThatWasRolledBackIsNotTheFolders() throws IOException {
+        write("huge", "{id: /TEAM/huge, cmd: exit, mem: 9999Gi, release: {timeout: 1s}}");
+        assertThatThrownBy(() -> apply(true, false))
+                .isInstanceOfSatisfying(
+                        DeployException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(DeployException.Code.ROLLED_BACK));
+        delete("huge");
+        cluster.ok(PolicyCluster.ADMIN, "PUT", "/v2/apps/" + team + "/huge", "{'cmd':'exit','instances':0}");
+
+        deployer.apply(root.resolve(team), new DeployOptions().prune(true).force(true));
+        assertThat(present()).contains("huge");
     }
 }

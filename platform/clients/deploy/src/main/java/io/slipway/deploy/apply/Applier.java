@@ -7,29 +7,44 @@ import io.slipway.deploy.Event;
 import io.slipway.deploy.FolderPlan;
 import io.slipway.deploy.apply.kinds.Cluster;
 import io.slipway.deploy.apply.kinds.ObjectKind;
+import io.slipway.deploy.apply.kinds.OwnVolumes;
 import io.slipway.deploy.apply.kinds.Step;
 import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.Source;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Carries out a plan. The first failure ends it, so nothing is pruned after one. */
 record Applier(Caller caller, Cluster cluster, Kinds kinds, Records records) {
-    void apply(Plan plan, boolean wipe) {
+    /** An object with volumes stays on record until they are deleted, so that a second run finds them. */
+    void apply(Plan plan, boolean wipe, OwnVolumes volumes) {
         records.begin(plan);
         plan.waves().forEach(this::apply);
         kinds.all().forEach(ObjectKind::finish);
+        List<Leftover> withData = new ArrayList<>();
         for (Leftover leftover : plan.removals()) {
-            caller.report(new Event.Applying(
-                    FolderPlan.Action.REMOVE,
-                    leftover.item().kind(),
-                    leftover.item().id()));
+            String id = leftover.item().id();
+            caller.report(
+                    new Event.Applying(FolderPlan.Action.REMOVE, leftover.item().kind(), id));
             cluster.refresh();
             ObjectKind kind = kinds.find(leftover.item()).orElseThrow();
-            if (!kind.present(leftover.item().id()).isMissing()) {
-                kind.remove(leftover.item().id(), wipe);
+            String own = volumes.note(kind.volumeUsers(id));
+            if (!kind.present(id).isMissing()) {
+                if (!own.isEmpty()) {
+                    records.wiping(leftover, own);
+                }
+                kind.remove(id, wipe);
             }
-            records.removed(leftover);
+            if (wipe
+                    && (!own.isEmpty()
+                            || !leftover.item().notes().get(OwnVolumes.NOTE).isMissing())) {
+                withData.add(leftover);
+            } else {
+                records.removed(leftover);
+            }
         }
+        volumes.delete();
+        withData.forEach(records::removed);
     }
 
     /** They are compared again, because earlier waves may have made them readable, or changed what they need. */
@@ -49,8 +64,22 @@ record Applier(Caller caller, Cluster cluster, Kinds kinds, Records records) {
                 Plan.action(step.action()),
                 step.object().type().word(),
                 step.object().id())));
+        List<Step> creations = open.stream()
+                .filter(step -> step.action() == Step.Action.CREATE)
+                .toList();
+        cluster.releases()
+                .onStart(release -> records.started(creations.stream()
+                        .filter(step -> release.apps().stream()
+                                .anyMatch(app ->
+                                        Source.isWithin(app, step.object().id())))
+                        .toList()));
         try {
             kind.apply(open, done::add);
+        } catch (DeployException e) {
+            if (e.code() == DeployException.Code.ROLLED_BACK) {
+                forgetAbsent(kind, creations);
+            }
+            throw e;
         } catch (ClientException e) {
             Step failed = open.stream()
                     .filter(step -> !done.contains(step))
@@ -69,6 +98,18 @@ record Applier(Caller caller, Cluster cluster, Kinds kinds, Records records) {
                                     .placed("the cluster has another value than the file, "
                                             + "so each run will find a change: "
                                             + one.shown(false).inWords(false)))));
+        }
+    }
+
+    /** What somebody creates with the same id later is not the folder's. */
+    private void forgetAbsent(ObjectKind kind, List<Step> creations) {
+        try {
+            cluster.refresh();
+            records.forget(creations.stream()
+                    .filter(step -> kind.present(step.object().id()).isMissing())
+                    .toList());
+        } catch (ClientException e) {
+            cluster.warn("the records of what was rolled back stay: " + e.getMessage());
         }
     }
 

@@ -171,7 +171,12 @@ public record FolderRun(Releaser releaser, Choices chosen) {
             kind.listData(one.item().id());
             users.addAll(kind.volumeUsers(one.item().id()));
         }
-        OwnVolumes volumes = OwnVolumes.of(cluster, users);
+        OwnVolumes volumes = OwnVolumes.of(
+                cluster,
+                users,
+                chosen.rights.wipe()
+                        ? plan.removals().stream().map(Leftover::item).toList()
+                        : List.of());
         volumes.list();
         return volumes;
     }
@@ -185,20 +190,14 @@ public record FolderRun(Releaser releaser, Choices chosen) {
     }
 
     private void apply(Applier applier, Plan plan, OwnVolumes volumes) {
-        boolean wiped = false;
+
         try {
-            applier.apply(plan, chosen.rights.wipe());
-            volumes.delete();
-            wiped = true;
+            applier.apply(plan, chosen.rights.wipe(), volumes);
             applier.records().finished();
         } catch (DeployException e) {
             throw e.as(
                     e.code() == DeployException.Code.INVALID ? DeployException.Code.FAILED : e.code(),
                     e.getMessage() + "\nThe earlier steps stay applied. Run it again to go on.");
-        } finally {
-            if (!wiped) {
-                volumes.warnOfRest();
-            }
         }
     }
 }

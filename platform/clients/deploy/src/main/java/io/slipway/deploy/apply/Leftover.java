@@ -4,6 +4,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Folders;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.kinds.ObjectKind;
+import io.slipway.deploy.apply.kinds.OwnVolumes;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
@@ -52,7 +53,11 @@ public record Leftover(Folders.Item item, Fate fate, String why) {
         } catch (ClientException e) {
             return new Leftover(item, Fate.KEEP, "it cannot be read: " + e.getMessage());
         }
-        if (present.isMissing()) {
+        if (present.isMissing() && !item.notes().get(OwnVolumes.NOTE).isMissing()) {
+            return rights.wipe()
+                    ? new Leftover(item, Fate.REMOVE, "")
+                    : new Leftover(item, Fate.KEEP, "an interrupted run has left its data; --prune --wipe deletes it");
+        } else if (present.isMissing()) {
             return new Leftover(item, Fate.FORGET, "");
         } else if (!item.created() || !Source.isWithin(kind.path(item.id(), present), source.path())) {
             return new Leftover(item, Fate.FORGET, "it stays, because no folder has created it");

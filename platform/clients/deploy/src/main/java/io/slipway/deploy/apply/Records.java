@@ -1,11 +1,13 @@
 package io.slipway.deploy.apply;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.Folders;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.comparison.BuildInfo;
 import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.kinds.Cluster;
+import io.slipway.deploy.apply.kinds.OwnVolumes;
 import io.slipway.deploy.apply.kinds.Step;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.Source;
@@ -17,6 +19,9 @@ import java.util.Optional;
 
 /** What the masters have recorded about a folder and the others, and its changes. Not thread-safe. */
 final class Records {
+    /** In place of the digest of a description. */
+    private static final String UNFINISHED = "unfinished";
+
     private final SlipwayClient client;
     private final Cluster cluster;
     private final Source source;
@@ -102,6 +107,7 @@ final class Records {
                 claims(plan),
                 plan.leftovers().stream()
                         .filter(one -> one.fate() == Leftover.Fate.FORGET)
+                        .map(Records::key)
                         .toList(),
                 false);
     }
@@ -151,6 +157,46 @@ final class Records {
                 false);
     }
 
+    /** Records new objects as their release has made them, so that they count as the folder's if this run is killed. */
+    void started(List<Step> steps) {
+        try {
+            if (!steps.isEmpty()) {
+                send(
+                        steps.stream()
+                                .map(step -> item(step.object(), true).with("digest", UNFINISHED))
+                                .toList(),
+                        List.of(),
+                        false);
+            }
+        } catch (ClientException e) {
+            // The release has to be followed all the same, and its end records them.
+        }
+    }
+
+    void forget(List<Step> steps) {
+        if (!steps.isEmpty()) {
+            send(
+                    List.of(),
+                    steps.stream()
+                            .map(step -> key(
+                                    step.object().type().word(), step.object().id()))
+                            .toList(),
+                    false);
+        }
+    }
+
+    /** Before an object is removed whose volumes are deleted afterwards. */
+    void wiping(Leftover leftover, String volumes) {
+        Folders.Item item = leftover.item();
+        send(
+                List.of(key(item.kind(), item.id())
+                        .with("file", item.file())
+                        .with("digest", UNFINISHED)
+                        .with("notes", item.notes().with(OwnVolumes.NOTE, volumes))),
+                List.of(),
+                false);
+    }
+
     /** Records that the run has succeeded. It renews a preview. */
     void finished() {
         unfinished = false;
@@ -158,30 +204,34 @@ final class Records {
     }
 
     void removed(Leftover leftover) {
-        send(List.of(), List.of(leftover), false);
+        send(List.of(), List.of(key(leftover)), false);
     }
 
     private Json item(Declared object, boolean applied) {
         Json item = key(object.type().word(), object.id())
                 .with("file", object.file().name());
-        return applied ? item.with("digest", object.digest()).with("notes", cluster.notes(object.key())) : item;
+        return applied
+                ? item.with("digest", object.digest())
+                        .with("notes", cluster.notes(object.key()).with(OwnVolumes.NOTE, Json.MISSING))
+                : item;
+    }
+
+    private static Json key(Leftover leftover) {
+        return key(leftover.item().kind(), leftover.item().id());
     }
 
     private static Json key(String kind, String id) {
         return Json.object().with("kind", kind).with("id", id);
     }
 
-    private void send(List<Json> items, List<Leftover> dropped, boolean dryRun) {
-        List<Json> keys = dropped.stream()
-                .map(one -> key(one.item().kind(), one.item().id()))
-                .toList();
+    private void send(List<Json> items, List<Json> dropped, boolean dryRun) {
         client.folders()
                 .record(
                         source.path(),
                         source.name(),
                         terms.with("unfinished", unfinished)
                                 .with("objects", Json.array(items))
-                                .with("drop", Json.array(keys)),
+                                .with("drop", Json.array(dropped)),
                         dryRun);
     }
 }

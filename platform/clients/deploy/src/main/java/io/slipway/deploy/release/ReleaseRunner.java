@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs one release and reports its progress. Used once. */
@@ -42,6 +43,7 @@ final class ReleaseRunner {
     private final Caller caller;
     private final SlipwayClient client;
     private final ClusterWarnings clusterWarnings;
+    private final Consumer<Release> onStart;
     private final String url;
     private final Request request;
     private final ProgressLog log;
@@ -67,6 +69,7 @@ final class ReleaseRunner {
         this.caller = releaser.caller();
         this.client = releaser.client();
         this.clusterWarnings = releaser.warnings();
+        this.onStart = releaser.terms().onStart();
         this.request = request;
         this.outageRetry = releaser.outageRetry();
         this.log = new ProgressLog(caller);
@@ -150,6 +153,7 @@ final class ReleaseRunner {
                     new ReleasePlan(release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft)
                             .json()));
             Release started = new Release(plan.json());
+            onStart.accept(started);
             ReleaseDiff diff = new ReleaseDiff(plan, before);
             differences(diff).forEach(log::detail);
             warnings(diff).forEach(log::detail);

@@ -1,6 +1,7 @@
 package io.slipway.deploy.release;
 
 import io.slipway.client.App;
+import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ public final class ReleaseTerms {
     private boolean ofFolder;
     private boolean expectsRestarts;
     private @Nullable ReleaseField ofFile;
+    private Consumer<Release> onStart = release -> {};
     private UnaryOperator<ReleasePolicy> absent = UnaryOperator.identity();
 
     /**
@@ -79,6 +82,15 @@ public final class ReleaseTerms {
     /** Sets the defaults of a folder, whose files are all that a release depends on. */
     public void forFolder() {
         ofFolder = true;
+    }
+
+    /** Sets who is told when a release has started. */
+    public void onStart(Consumer<Release> listener) {
+        onStart = listener;
+    }
+
+    Consumer<Release> onStart() {
+        return onStart;
     }
 
     /** Many Compose files rely on a service being restarted until its database has initialised. */

@@ -71,7 +71,7 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
             return releaser.patiently(request);
         } catch (ClientException e) {
             throw switch (e.status()) {
-                case 409 -> new DeployException(String.valueOf(e.getMessage()));
+                case 409 -> new DeployException(DeployException.Code.CONFLICT, String.valueOf(e.getMessage()));
                 case 422 -> DeployException.invalid(String.valueOf(e.getMessage()));
                 default -> e;
             };

@@ -31,10 +31,12 @@ public final class Apps {
             if (client.apps().find(id).isPresent()) {
                 return new DeployException("'" + id + "' is an app; 'slipway app --help' lists the commands for apps.");
             }
-            return new DeployException("there is no pod '" + id + "'. "
-                    + Suggestions.nearest(id, pods.stream().map(Pod::id).toList())
-                            .map(near -> "Did you mean '" + near + "'?")
-                            .orElse("'slipway pod list' lists all pods."));
+            return new DeployException(
+                    DeployException.Code.NOT_FOUND,
+                    "there is no pod '" + id + "'. "
+                            + Suggestions.nearest(id, pods.stream().map(Pod::id).toList())
+                                    .map(near -> "Did you mean '" + near + "'?")
+                                    .orElse("'slipway pod list' lists all pods."));
         });
     }
 
@@ -69,8 +71,10 @@ public final class Apps {
         }
         List<String> ids = client.apps().list().stream().map(App::id).toList();
         if (ids.stream().anyMatch(one -> one.startsWith(absolute(id) + "/"))) {
-            return new DeployException("there is no app '" + absolute(id)
-                    + "', but a group. 'slipway group' has history, rollback, log and scale for all its apps.");
+            return new DeployException(
+                    DeployException.Code.NOT_FOUND,
+                    "there is no app '" + absolute(id)
+                            + "', but a group. 'slipway group' has history, rollback, log and scale for all its apps.");
         }
         String hint = Suggestions.nearest(absolute(id), ids)
                 .map(near -> " Did you mean '" + near + "'?")
@@ -78,7 +82,7 @@ public final class Apps {
                         ids.isEmpty()
                                 ? " There are no apps; create one with 'slipway app add'."
                                 : " 'slipway app list' lists all apps.");
-        return new DeployException("there is no app '" + absolute(id) + "'." + hint);
+        return new DeployException(DeployException.Code.NOT_FOUND, "there is no app '" + absolute(id) + "'." + hint);
     }
 
     /** The absolute id of a group below the root. */

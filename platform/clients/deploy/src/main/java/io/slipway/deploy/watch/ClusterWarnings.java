@@ -45,7 +45,7 @@ public final class ClusterWarnings implements Consumer<String> {
             return plan;
         } finally {
             held = null;
-            texts.forEach(this::accept);
+            texts.forEach(this);
         }
     }
 

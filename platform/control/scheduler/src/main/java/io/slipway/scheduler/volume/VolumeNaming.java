@@ -43,7 +43,7 @@ public record VolumeNaming(DecisionBuilder builder) {
                 throw new ApiError(
                         409,
                         "the volume " + name + " exists already, on " + other.hostname()
-                                + "; rename or remove that one first");
+                                + "; give that one another name, or remove it first");
             }
             put(other.named(other.names().stream()
                     .filter(earlier -> !earlier.equals(name))

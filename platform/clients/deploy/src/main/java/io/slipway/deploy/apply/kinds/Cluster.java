@@ -14,6 +14,7 @@ import io.slipway.deploy.Caller;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
+import io.slipway.deploy.release.ReleaseTerms;
 import io.slipway.deploy.release.Releaser;
 import io.slipway.deploy.watch.DataGuard;
 import io.slipway.deploy.watch.RequestErrors;
@@ -119,6 +120,11 @@ public final class Cluster {
     /** The message for a failed request, with its details and what to do next. */
     public String explained(ClientException failure) {
         return RequestErrors.of(failure, releaser.url());
+    }
+
+    /** The terms of its releases. */
+    public ReleaseTerms releases() {
+        return releaser.terms();
     }
 
     /** All warnings so far. */

@@ -1,9 +1,12 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Folders;
 import io.slipway.client.Volumes;
 import io.slipway.definitions.translation.Member;
+import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,27 +17,54 @@ import java.util.stream.Stream;
  * describes, or that lie outside this one.
  */
 public record OwnVolumes(Cluster cluster, List<Volumes.Volume> volumes) {
-    /** Those that only these workloads have. */
-    public static OwnVolumes of(Cluster cluster, List<String> users) {
-        List<Volumes.Volume> all = users.isEmpty() ? List.of() : cluster.guard().volumes(cluster.source.path());
+    /** The note of a record with the volumes of its object, from before that was removed. */
+    public static final String NOTE = "wipes";
+
+    /**
+     * Those that only these workloads have, and those that an interrupted run has left.
+     *
+     * @param removed the records of what is pruned
+     */
+    public static OwnVolumes of(Cluster cluster, List<String> users, List<Folders.Item> removed) {
+        Set<String> noted = removed.stream()
+                .flatMap(item -> Stream.of(item.notes().get(NOTE).text("").split(" ")))
+                .filter(mark -> !mark.isEmpty())
+                .collect(Collectors.toSet());
+        List<Volumes.Volume> all =
+                users.isEmpty() && noted.isEmpty() ? List.of() : cluster.guard().volumes(cluster.source.path());
         return new OwnVolumes(
                 cluster,
                 all.stream()
-                        .filter(one -> !one.kind().equals("host") && isOwn(one, users, cluster))
+                        .filter(one -> !one.kind().equals("host")
+                                && (isOwn(one, users) || (one.users().isEmpty() && noted.contains(mark(one))))
+                                && isFree(one, cluster))
                         .toList());
     }
 
-    private static boolean isOwn(Volumes.Volume volume, List<String> users, Cluster cluster) {
-        if (volume.names().isEmpty()) {
-            return volume.instance().isPresent() && users.contains(volume.app());
-        }
-        return !volume.users().isEmpty()
-                && users.containsAll(volume.users())
-                && volume.names().stream()
-                        .allMatch(name -> Source.isWithin(name, cluster.source.path())
-                                && !cluster.declares(ObjectType.VOLUME.key(name))
-                                && cluster.recorded(ObjectType.VOLUME.key(name)).isEmpty()
-                                && !isMounted(name, cluster));
+    private static boolean isOwn(Volumes.Volume volume, List<String> users) {
+        return volume.names().isEmpty()
+                ? volume.instance().isPresent() && users.contains(volume.app())
+                : !volume.users().isEmpty() && users.containsAll(volume.users());
+    }
+
+    private static boolean isFree(Volumes.Volume volume, Cluster cluster) {
+        return volume.names().stream()
+                .allMatch(name -> Source.isWithin(name, cluster.source.path())
+                        && !cluster.declares(ObjectType.VOLUME.key(name))
+                        && cluster.recorded(ObjectType.VOLUME.key(name)).isEmpty()
+                        && !isMounted(name, cluster));
+    }
+
+    private static String mark(Volumes.Volume volume) {
+        return Declared.digest(volume.id());
+    }
+
+    /** The {@link #NOTE} for the object with these users; empty if none of the volumes is theirs. */
+    public String note(List<String> users) {
+        return volumes.stream()
+                .filter(one -> users.contains(one.app()) || !Collections.disjoint(users, one.users()))
+                .map(OwnVolumes::mark)
+                .collect(Collectors.joining(" "));
     }
 
     /** Whether the files still have a user for it, such as a renamed app. */
@@ -63,14 +93,6 @@ public record OwnVolumes(Cluster cluster, List<Volumes.Volume> volumes) {
             cluster.client.volumes().list(cluster.source.path(), false).volumes().stream()
                     .filter(one -> ids.contains(one.id()) && one.users().isEmpty())
                     .forEach(cluster.client.volumes()::remove);
-        }
-    }
-
-    /** After a failure. The next run cannot tell whose volumes those of removed workloads were, so it keeps them. */
-    public void warnOfRest() {
-        if (!volumes.isEmpty()) {
-            cluster.warn("the data of workloads that are removed already may be left, and the next run keeps it;"
-                    + " 'slipway volume list --orphans' shows it, and 'slipway volume remove' deletes it");
         }
     }
 }
