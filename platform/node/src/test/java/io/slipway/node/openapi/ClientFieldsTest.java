@@ -7,16 +7,20 @@ import io.slipway.json.Json;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Java client reads fields by their names, and a wrong name would give an empty text or 0. */
 class ClientFieldsTest {
+    private static final String CATALOGUE =
+            "platform/api/marathon-api/src/main/resources/io/slipway/marathonapi/catalogue/fields.txt";
     private static final Pattern LOOK_UP = Pattern.compile("\\.(?:get|at)\\(((?:\"\\w+\"(?:, )?)+)\\)");
 
     @ParameterizedTest
@@ -49,14 +53,53 @@ class ClientFieldsTest {
                 .forEach(operation -> collect(api, operation.path("responses"), known));
         Set<String> read = new TreeSet<>();
         for (String name : classes.split(" ")) {
-            LOOK_UP.matcher(Files.readString(
-                            Checkout.path("platform/api/client/src/main/java/io/slipway/client/" + name + ".java")))
-                    .results()
-                    .forEach(found ->
-                            read.addAll(List.of(found.group(1).replace("\"", "").split(", "))));
+            read.addAll(
+                    lookUps(Checkout.path("platform/api/client/src/main/java/io/slipway/client/" + name + ".java")));
         }
 
         assertThat(read).isNotEmpty().filteredOn(name -> !known.contains(name)).isEmpty();
+    }
+
+    /** The other commands also talk to packages, whose APIs have no description. */
+    @ParameterizedTest
+    @CsvSource({
+        "cli, alert backup bundle command connection group network pod policy release secret status team volume",
+        "deploy, apply release"
+    })
+    void commandsReadOnlyFieldsOfRoutesAndOfFiles(String module, String packages) throws IOException {
+        Set<String> known = new HashSet<>(Set.of(
+                "authorization",
+                "consumerByteRate",
+                "producerByteRate",
+                "superUser",
+                "internal",
+                "postgresql")); // of data services
+        for (String description : List.of(OpenApi.FILE, CATALOGUE)) {
+            known.addAll(List.of(Files.readString(Checkout.path(description))
+                    .replaceAll("\"(description|summary)\" *: \".*", "")
+                    .split("\\W+")));
+        }
+        Set<String> read = new TreeSet<>();
+        for (String name : packages.split(" ")) {
+            try (Stream<Path> files = Files.walk(
+                    Checkout.path("platform/clients/" + module + "/src/main/java/io/slipway/" + module + "/" + name))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    read.addAll(lookUps(file));
+                }
+            }
+        }
+
+        assertThat(read)
+                .isNotEmpty()
+                .filteredOn(name -> !known.contains(name) && !name.matches("[A-Z_0-9]+"))
+                .isEmpty();
+    }
+
+    private static List<String> lookUps(Path file) throws IOException {
+        return LOOK_UP.matcher(Files.readString(file))
+                .results()
+                .flatMap(found -> Stream.of(found.group(1).replace("\"", "").split(", ")))
+                .toList();
     }
 
     private static void collect(JsonNode api, JsonNode part, Set<String> names) {
