@@ -143,7 +143,7 @@ public final class GroupTimeline {
                             + kept.stream()
                                     .map(one -> "; " + one.id() + " stays, because " + one.reason())
                                     .collect(Collectors.joining())
-                            + ".");
+                            + ". Name an older version; " + listing());
         }
         return new GroupRollback(Timestamps.format(time), changes, kept, Json.array(specs, RunSpecJson::write));
     }
