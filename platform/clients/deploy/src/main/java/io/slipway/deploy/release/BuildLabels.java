@@ -18,8 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Adds the labels of a build to definitions. Without a build, the unchanged apps of a Compose file or of a release with
- * steps keep the labels that they have.
+ * Adds the labels of a build to definitions. Masters of release 0.2.0 restart an app for them, so there the unchanged
+ * apps of a Compose file or of a release with steps keep the labels that they have.
  *
  * @param before the apps that exist, by id
  */
@@ -48,7 +48,11 @@ record BuildLabels(
                     .filter(app -> restarted.contains(app.get("id").text("")))
                     .forEach(BuildLabels::requireOverlap);
         }
-        if (!labels.isEmpty()) {
+        if (!labels.isEmpty()
+                && !client.releases()
+                        .preview(given.withLabels(present).apps(), request.policy(), outageRetry::hasTimeLeft)
+                        .changes()
+                        .isEmpty()) {
             return given.withLabels(labels);
         }
         if (!composed
