@@ -10,6 +10,7 @@ import io.slipway.runtime.format.Since;
  *   <li>Everything that 0.1.0 writes.
  *   <li>The level itself, and what else 0.2.0 adds.
  *   <li>What 0.3.0 adds.
+ *   <li>What 0.4.0 adds.
  * </ol>
  *
  * @see Since
@@ -19,7 +20,7 @@ public final class FormatLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this release reads. The file {@code distribution/format-level} tells it to installers. */
-    public static final int LATEST = 3;
+    public static final int LATEST = 4;
 
     private FormatLevel() {}
 }
