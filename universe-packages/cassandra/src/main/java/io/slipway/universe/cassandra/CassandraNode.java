@@ -8,6 +8,8 @@ import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
 import io.slipway.universe.cassandra.beans.Tables;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.cluster.RepairMark;
+import io.slipway.universe.cassandra.cluster.RepairNeed;
 import io.slipway.universe.cassandra.login.ClientPassword;
 import io.slipway.universe.cassandra.shell.CqlShell;
 import io.slipway.universe.discovery.AppState;
@@ -66,16 +68,17 @@ public final class CassandraNode {
                             new RingEndpoint(cassandra, data.toFile(), app),
                             "/contents",
                             body -> contents(cassandra)));
+            RepairNeed need = new RepairNeed(RepairMark.in(data), node.appId());
             Map<String, NodeOperation> operations =
-                    new NodeOperations(cassandra.storage(), peers, probe, data).all(node, environment);
+                    new NodeOperations(cassandra.storage(), peers, probe, data, need).all(node, environment);
             OperationServer.serve(server, environment, node.appId(), node.index(), operations);
             InetSocketAddress cql = new InetSocketAddress(address, node.cqlPort());
             ConsoleServer.start((arguments, in, out, err) ->
                     CqlShell.run(cql, ClientPassword.of(environment), arguments, in, out, err));
             GracefulShutdown.onSigterm(
                     environment, node.appId(), node.index(), new NodeDecommission(cassandra, peers, data));
-            Housekeeping housekeeping = new Housekeeping(
-                    cassandra.storage(), peers, Objects.requireNonNull(operations.get("cleanup")), data, System.err);
+            NodeOperation cleanup = Objects.requireNonNull(operations.get("cleanup"));
+            Housekeeping housekeeping = new Housekeeping(cassandra.storage(), peers, cleanup, need, data, System.err);
             Daemons.start("housekeeping", () -> {
                 markOnceJoined(probe, cassandra, data);
                 housekeeping.run();

@@ -1,6 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.universe.cassandra.cluster.RepairMark;
 import io.slipway.universe.cassandra.login.ClientPassword;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
@@ -46,6 +47,7 @@ public final class CassandraPrepare {
             Membership.Start start = joins
                     ? JoinStatus.serveWhile(environment, node.host(), () -> membership.join(rack, discovery))
                     : membership.restart(rack, discovery);
+            start.replaces().ifPresent(lost -> RepairMark.in(data).set(true));
             boolean autoRepair = AutoRepair.decide(
                     start.autoRepair().isPresent() ? start.autoRepair() : AutoRepair.saved(data), node.autoRepair());
             AutoRepair.save(data, autoRepair);

@@ -6,8 +6,10 @@ import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.cassandra.cluster.CleanupMark;
 import io.slipway.universe.cassandra.cluster.CleanupTurn;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.cluster.RepairNeed;
 import io.slipway.universe.cassandra.cluster.RestartGate;
 import io.slipway.universe.discovery.AppState;
+import io.slipway.universe.discovery.DiscoveryException;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -15,15 +17,17 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * What a node does by itself once it has joined: it cleans up after others have joined, and warns every day of nodes
- * that automatic repair does not reach. Runs on one thread.
+ * What a node does by itself once it has joined: it cleans up after others have joined, notices when a repair is
+ * needed, and warns every day of nodes that automatic repair does not reach. Runs on one thread.
  *
  * @param cleanup the operation for all keyspaces
  * @param data the persistent data folder
  */
-record Housekeeping(StorageService storage, Peers peers, NodeOperation cleanup, Path data, PrintStream log) {
+record Housekeeping(
+        StorageService storage, Peers peers, NodeOperation cleanup, RepairNeed need, Path data, PrintStream log) {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final long CHECKS_PER_DAY = Duration.ofDays(1).dividedBy(INTERVAL);
 
@@ -34,6 +38,7 @@ record Housekeeping(StorageService storage, Peers peers, NodeOperation cleanup, 
         for (long check = 1; !Thread.currentThread().isInterrupted(); check++) {
             Pause.unlessInterrupted(INTERVAL);
             try {
+                lookForMissedRows();
                 cleanUpIfDue();
                 if (AutoRepair.isOn() && check % CHECKS_PER_DAY == 0) {
                     repairs.warn(log);
@@ -43,6 +48,20 @@ record Housekeeping(StorageService storage, Peers peers, NodeOperation cleanup, 
             } catch (RuntimeException e) {
                 log.println("WARN the regular check of this node failed and will be repeated: " + e.getMessage());
             }
+        }
+    }
+
+    private void lookForMissedRows() throws InterruptedException {
+        Set<String> members = storage.members().keySet();
+        List<String> down =
+                storage.unreachable().stream().filter(members::contains).toList();
+        need.down(down, Clock.system().now());
+        try {
+            if (down.isEmpty()) {
+                need.reported(members.size() == 1 ? List.of() : peers.reports().values());
+            }
+        } catch (DiscoveryException e) {
+            // A node is starting. What the others said last stays in force.
         }
     }
 

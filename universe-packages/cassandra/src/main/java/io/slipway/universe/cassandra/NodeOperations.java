@@ -5,6 +5,7 @@ import io.slipway.universe.cassandra.backup.BackupOperations;
 import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.cassandra.beans.Tables;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.cluster.RepairNeed;
 import io.slipway.universe.cassandra.cluster.RestartOperations;
 import io.slipway.universe.cassandra.maintenance.Maintenance;
 import io.slipway.universe.discovery.operation.NodeOperation;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
  *
  * @param data the persistent data folder
  */
-record NodeOperations(StorageService storage, Peers peers, CqlProbe probe, Path data) {
+record NodeOperations(StorageService storage, Peers peers, CqlProbe probe, Path data, RepairNeed need) {
     Map<String, NodeOperation> all(NodeSettings node, Map<String, String> environment) {
         String self = Membership.address(node.host()) + ":" + node.storagePort();
         Map<String, NodeOperation> all = new TreeMap<>();
@@ -34,7 +35,9 @@ record NodeOperations(StorageService storage, Peers peers, CqlProbe probe, Path 
                 .all());
         RepairStatus repairs = new RepairStatus(storage, data, Clock.system());
         all.put("repair-status", (parameters, progress) -> repairs.run(parameters));
+        all.computeIfPresent("repair", (name, repair) -> need.endedBy(repair));
         all.replaceAll((name, operation) -> new OnceServing(() -> probe.get().isEmpty(), operation));
+        all.put("show-warnings", (parameters, progress) -> need.warnings());
         all.putAll(new RestartOperations(storage, peers, self, data.toFile()).all());
         return all;
     }

@@ -2,6 +2,7 @@ package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.universe.cassandra.cluster.NodeReport;
+import io.slipway.universe.cassandra.cluster.RepairMark;
 import io.slipway.universe.discovery.AppState;
 import java.io.File;
 import java.util.Optional;
@@ -55,6 +56,7 @@ final class RingEndpoint implements UnaryOperator<String> {
                             LostMembers.of(state, view.unreachable(), Membership::endpoint, JoinStatus::isJoining))
                     .orElseThrow(() -> new IllegalStateException("the front door has no such app"))) {
                 System.err.println("removing the member at " + member + ", whose data is lost");
+                RepairMark.in(data.toPath()).set(true);
                 cassandra.remove(member);
             }
         } catch (RuntimeException e) {

@@ -32,14 +32,19 @@ final class WarningWatch {
     WarningWatch(PlanEngine engine, EndpointFeed apps) {
         this.engine = engine;
         apps.subscribe((before, after) -> before.changesTo(after, (id, old, now) -> {
-            if (now != null
-                    && now.app().instances() > 0
-                    && Labels.named(LABEL).isOn(now.app().labels())) {
+            if (now != null && now.app().instances() > 0 && isWatched(now.app().labels())) {
                 watched.add(id.toString());
             } else {
                 watched.remove(id.toString());
             }
         }));
+    }
+
+    /** Installed Cassandras lack the label, and their nodes run the program of their agent's release. */
+    static boolean isWatched(Map<String, String> labels) {
+        return labels.containsKey(LABEL)
+                ? Labels.named(LABEL).isOn(labels)
+                : "cassandra".equals(labels.get("DCOS_PACKAGE_NAME"));
     }
 
     /** What the services said last. */

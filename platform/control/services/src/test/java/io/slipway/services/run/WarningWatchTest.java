@@ -10,6 +10,7 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +46,12 @@ class WarningWatchTest {
         assertThat(after(true, "{\"warnings\":[]}")).isEmpty();
         assertThat(after(true, FAILED)).hasSize(1);
         assertThat(after(false, FAILED)).isEmpty();
+    }
+
+    @Test
+    void cassandraIsAskedWithoutTheLabel() {
+        assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "cassandra"))).isTrue();
+        assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "cassandra", "SLIPWAY_SERVICE_WARNINGS", "false"))).isFalse();
+        assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "edge"))).isFalse();
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param dataBytes size of its data
  * @param freeBytes free space beside the data
  * @param cleanupDue whether it still has rows that moved to nodes that joined later
+ * @param repairDue whether it has a {@link RepairMark}
  */
 public record NodeReport(
         String hostId,
@@ -25,7 +26,8 @@ public record NodeReport(
         Map<String, Integer> hints,
         long dataBytes,
         long freeBytes,
-        boolean cleanupDue) {
+        boolean cleanupDue,
+        boolean repairDue) {
     /** The field of the response of {@code /ring}; nodes of earlier versions do not have it. */
     public static final String FIELD = "node";
 
@@ -48,7 +50,8 @@ public record NodeReport(
                 HintFiles.count(data),
                 storage.dataBytes(),
                 data.getUsableSpace(),
-                CleanupMark.in(data.toPath()).isDue(storage.members().values()));
+                CleanupMark.in(data.toPath()).isDue(storage.members().values()),
+                RepairMark.in(data.toPath()).isDue());
     }
 
     /** Reads the response of {@code /ring}. */
@@ -63,7 +66,8 @@ public record NodeReport(
                 hints,
                 node.get("dataBytes").number(0),
                 node.get("freeBytes").number(Long.MAX_VALUE),
-                node.get("cleanupDue").flag(false));
+                node.get("cleanupDue").flag(false),
+                node.get("repairDue").flag(false));
     }
 
     /** The field {@link #FIELD}. The unreachable members are beside it. */
@@ -78,6 +82,7 @@ public record NodeReport(
                 .with("hints", files)
                 .with("dataBytes", dataBytes)
                 .with("freeBytes", freeBytes)
-                .with("cleanupDue", cleanupDue);
+                .with("cleanupDue", cleanupDue)
+                .with("repairDue", repairDue);
     }
 }

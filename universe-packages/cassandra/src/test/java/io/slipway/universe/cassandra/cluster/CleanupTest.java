@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CleanupTest {
     private static NodeReport report(boolean cleanupDue) {
-        return new NodeReport("id", "NORMAL", List.of(), Map.of(), 0, 0, cleanupDue);
+        return new NodeReport("id", "NORMAL", List.of(), Map.of(), 0, 0, cleanupDue, false);
     }
 
     private static boolean isTurn(int index, int members, List<String> joining, boolean firstIsDue) {

@@ -29,7 +29,7 @@ class RestartGateTest {
     }
 
     private static NodeReport report(String id, String mode, List<String> down, Map<String, Integer> hints) {
-        return new NodeReport(id, mode, down, hints, 10, 20, false);
+        return new NodeReport(id, mode, down, hints, 10, 20, false, false);
     }
 
     private static List<String> back(boolean serves, NodeReport other, int minutes) {
@@ -57,8 +57,8 @@ class RestartGateTest {
     @Test
     void nodeLeavesOnlyWhenTheOthersHaveRoom() {
         Map<Integer, NodeReport> others = Map.of(
-                0, new NodeReport("id-0", "NORMAL", List.of(), Map.of(), 0, 1000, false),
-                1, new NodeReport("id-1", "NORMAL", List.of(), Map.of(), 0, 999, false));
+                0, new NodeReport("id-0", "NORMAL", List.of(), Map.of(), 0, 1000, false, false),
+                1, new NodeReport("id-1", "NORMAL", List.of(), Map.of(), 0, 999, false, false));
         assertThat(LeaveGate.obstacles(998, others)).isEmpty();
         assertThat(LeaveGate.obstacles(1000, others))
                 .singleElement()
