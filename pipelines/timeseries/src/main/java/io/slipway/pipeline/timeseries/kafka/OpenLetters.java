@@ -35,6 +35,7 @@ public final class OpenLetters {
     private final WatchTables marks;
     private final String topicId;
     private final List<Span> spans = new ArrayList<>();
+    private final List<Span> expired;
 
     /** Finds those that are open now. */
     public OpenLetters(TopicReader kafka, WatchTables marks) {
@@ -44,6 +45,20 @@ public final class OpenLetters {
         topicId = all.topicId();
         Map<Integer, Long> closed = marks.closedLetters(topicId);
         all.spans().forEach(span -> spans.add(span.notBefore(closed.getOrDefault(span.partition(), 0L))));
+        expired = expired(all.spans(), closed);
+    }
+
+    /** The offsets between the marks and the first letters that Kafka still has. */
+    static List<Span> expired(List<Span> present, Map<Integer, Long> closed) {
+        return present.stream()
+                .map(span -> new Span(span.partition(), closed.getOrDefault(span.partition(), 0L), span.from()))
+                .filter(span -> span.size() > 0)
+                .toList();
+    }
+
+    /** How many Kafka has deleted while they were open. They count until later ones are closed, or all dismissed. */
+    public long expired() {
+        return Span.size(expired);
     }
 
     /** How many there are. */
@@ -83,6 +98,7 @@ public final class OpenLetters {
 
     /** Closes all. */
     public void dismiss() {
+        expired.forEach(span -> marks.closeLetters(topicId, span.partition(), span.until()));
         List.copyOf(spans).forEach(span -> close(span.notBefore(span.until())));
     }
 

@@ -93,8 +93,9 @@ public final class TopicWatch implements AutoCloseable {
             if (kafka == null) {
                 kafka = new TopicReader(kafkaApp.isEmpty() ? address : address.at(cluster.brokers(kafkaApp)));
             }
+            var letters = new OpenLetters(kafka, tables);
             verdict = rules.seen(
-                    kafka.unread(group), kafka.readers(group), new OpenLetters(kafka, tables).count(), clock.instant());
+                    kafka.unread(group), kafka.readers(group), letters.count(), letters.expired(), clock.instant());
         } catch (RuntimeException e) {
             LOG.info("cannot measure the lag, retrying: {}", e.getMessage());
             verdict = rules.failed(String.valueOf(e.getMessage()), clock.instant());

@@ -34,7 +34,7 @@ final class WatchRules {
         lastSink = start;
     }
 
-    Verdict seen(List<Span> unread, long sinks, long letters, Instant now) {
+    Verdict seen(List<Span> unread, long sinks, long letters, long expired, Instant now) {
         lastLook = now;
         lastSink = sinks > 0 ? now : lastSink;
         long lag = Span.size(unread);
@@ -50,7 +50,13 @@ final class WatchRules {
         }
         if (warnsOfLetters && letters > 0) {
             found.add("Topic " + topic + " has " + count(letters, "dead letter")
-                    + ". See 'slipway pipeline dead-letters list --service " + service + "'");
+                    + ", which Kafka deletes after its retention, by default 7 days."
+                    + " See 'slipway pipeline dead-letters list --service " + service + "'");
+        }
+        if (warnsOfLetters && expired > 0) {
+            found.add("Kafka has deleted " + count(expired, "dead letter") + " of topic " + topic
+                    + " that nobody had replayed. Send that data again, and run"
+                    + " 'slipway pipeline dead-letters dismiss --service " + service + "'");
         }
         warnings = List.copyOf(found);
         return new Verdict(

@@ -17,6 +17,7 @@ class WatchRulesTest {
                         List.of(new Span(0, from, until), new Span(1, 7, 7)),
                         sinks,
                         letters,
+                        0,
                         Instant.ofEpochSecond(second))
                 .warnings();
     }
@@ -67,5 +68,13 @@ class WatchRulesTest {
         rules = new WatchRules("orders", "/shop", Duration.ZERO, false, Instant.EPOCH);
         assertThat(seen(0, 0, 0, 9, 9)).isEmpty();
         assertThat(seen(9999, 0, 0, 9, 9)).isEmpty();
+    }
+
+    @Test
+    void lettersThatKafkaHasDeletedStayAProblem() {
+        assertThat(rules.seen(List.of(), 1, 0, 3, Instant.EPOCH).warnings())
+                .singleElement()
+                .asString()
+                .contains("has deleted 3 dead letters", "dismiss --service /shop");
     }
 }
