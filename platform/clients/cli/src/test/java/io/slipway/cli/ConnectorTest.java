@@ -99,4 +99,13 @@ class ConnectorTest {
         states("PAUSED", "RETRYING");
         assertThat(run("resume", "a").err()).contains("wrong password", "It tries again by itself");
     }
+
+    @Test
+    void aResetWarnsOfDeletedRowsBeforeItAsks() {
+        states("RUNNING");
+        CommandRun run = run("reset", "a");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("no record of rows that were deleted", "use --yes");
+    }
 }

@@ -100,6 +100,7 @@ class PostgresBackupsSystemTest {
         }
         backups.run("backup", "type=full");
         assertThat(backups.all("type")).endsWith("full");
-        db.await("no warnings", () -> db.show("warnings").isEmpty());
+        db.await("the end of that warning", () -> db.show("warnings").size() == 1);
+        assertThat(db.show("warnings").toString()).contains("can lose its slot after 64 minutes");
     }
 }

@@ -12,7 +12,8 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
             SELECT 'WAL is not archived, and fills the disk; the log of the primary says why' FROM pg_stat_archiver
               WHERE current_setting('archive_mode') = 'on'
               AND last_failed_time > coalesce(last_archived_time, '-infinity');
-            SELECT 'the slot ' || slot_name || ' has lost WAL; drop it, and let its reader take a new snapshot'
+            SELECT 'the slot ' || slot_name || ' has lost WAL; drop it, and let its reader take a new snapshot,'
+                || ' which has no record of the rows that were deleted meanwhile'
               FROM pg_replication_slots WHERE slot_type = 'logical' AND wal_status = 'lost';
             SELECT 'the slot ' || slot_name || ' will soon lose WAL; ' || CASE WHEN active
                 THEN 'its reader is slow or confirms nothing, as Debezium does without heartbeat.interval.ms'
@@ -27,6 +28,11 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
               FROM (SELECT round((sum(pg_database_size(oid))
               + (SELECT sum(size) FROM pg_ls_waldir())) / 1048576) mb FROM pg_database) used WHERE mb > 0.9 * :disk;
             """;
+
+    private static final String WAL_SETTINGS = """
+        SELECT setting FROM pg_settings
+            WHERE name IN ('archive_timeout', 'max_slot_wal_keep_size', 'wal_segment_size') ORDER BY name;
+        """;
 
     static String list(String name, Stream<Json> rows) {
         return Json.object().with(name, Json.array(rows.toList())).toString();
@@ -56,6 +62,12 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
                 state.primary().isEmpty()
                         ? List.of("there is no primary")
                         : sql.atPrimary(state, "\\set disk " + node.diskMb() + "\n" + WARNINGS));
+        if (state.primary().isPresent() && !node.capture().isEmpty()) {
+            List<Long> set =
+                    sql.atPrimary(state, WAL_SETTINGS).stream().map(Long::valueOf).toList();
+            Wal.shortAbsence(node.diskMb(), set.get(2) >> 20, set.get(1), set.get(0))
+                    .ifPresent(all::add);
+        }
         if (state.isStrict() && state.synchronous().isEmpty()) {
             all.add("no replica is synchronous, so commits wait");
         }

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Decides on the size of WAL files, and on the position at which a history begins. Pure. */
 final class Wal {
     private static final int USUAL_MB = 16;
     private static final int MINUTES_KEPT = 1000;
+    private static final int NIGHT_MINUTES = 480;
     private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
 
     /** The primary goes on writing between the last look at its position and the switch. */
@@ -23,6 +25,23 @@ final class Wal {
      */
     static int segmentMb(int diskMb, boolean captured) {
         return captured ? Integer.highestOneBit(Math.max(1, Math.min(USUAL_MB, diskMb / 4 / MINUTES_KEPT))) : USUAL_MB;
+    }
+
+    /**
+     * The warning for a service that got its reader later, and so has larger files than {@link #segmentMb} chooses.
+     *
+     * @param keptMb what a slot may keep; negative without a limit
+     * @param switchSeconds after which a file with a write is finished; 0 if it is not
+     */
+    static Optional<String> shortAbsence(int diskMb, long segmentMb, long keptMb, long switchSeconds) {
+        long minutes = keptMb / segmentMb * switchSeconds / 60;
+        if (keptMb < 0 || switchSeconds == 0 || segmentMb <= segmentMb(diskMb, true) || minutes >= NIGHT_MINUTES) {
+            return Optional.empty();
+        }
+        long enough = -Math.floorDiv(-NIGHT_MINUTES * 60L, Math.max(1, keptMb / segmentMb));
+        return Optional.of("a reader of changes can lose its slot after " + minutes + " minutes away; raise node.disk,"
+                + " or put archive_timeout=" + enough + " into postgresql.parameters, which lets the archive be that"
+                + " many seconds behind");
     }
 
     /**

@@ -27,4 +27,17 @@ class WalTest {
         assertThat(Wal.firstFile(new History(id, 15), new ControlFile(true, data << 32, true, segmentMb), known))
                 .endsWith(file);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4096, 16, 1024, 60, after 64 minutes.*archive_timeout=450",
+        "4096, 16, 1024, 450, none",
+        "32768, 16, 8192, 60, none",
+        "1024, 1, 256, 60, none",
+        "4096, 16, 1024, 0, none",
+        "4096, 16, -1, 60, none"
+    })
+    void aReaderThatCameLaterIsWarnedUnlessItCanBeAwayForANight(int diskMb, long segmentMb, long keptMb, long seconds, String warning) {
+        assertThat(Wal.shortAbsence(diskMb, segmentMb, keptMb, seconds).orElse("none")).containsPattern(warning);
+    }
 }
