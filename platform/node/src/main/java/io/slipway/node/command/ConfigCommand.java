@@ -7,6 +7,7 @@ import io.slipway.runtime.config.Source;
 import io.slipway.runtime.config.StrayText;
 import io.slipway.runtime.config.Values;
 import io.slipway.settings.CommonKeys;
+import io.slipway.settings.LogKeys;
 import io.slipway.settings.Role;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -103,6 +104,10 @@ final class ConfigCommand {
         given.given()
                 .forEach((key, value) -> StrayText.in(value.text())
                         .ifPresent(why -> warnings.add(value.origin() + ": " + key + ": " + why)));
+        Optional.ofNullable(given.given().get(LogKeys.SYSLOG.key()))
+                .filter(value -> value.text().startsWith("udp:"))
+                .ifPresent(value -> warnings.add(value.origin() + ": " + LogKeys.SYSLOG.key()
+                        + ": UDP loses lines, and nothing can report that; use tcp:// or tls://"));
         return warnings;
     }
 

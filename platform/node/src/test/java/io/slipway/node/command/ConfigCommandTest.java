@@ -72,4 +72,11 @@ class ConfigCommandTest {
         assertThat(said.toString())
                 .contains("members: address of this master, 'a': '192.0.2.77' is not an address of this machine");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"udp", "tcp"})
+    void warnsThatUdpLosesLines(String scheme) throws IOException {
+        assertThat(check("role = agent\n" + AGENT + "log-syslog = " + scheme + "://127.0.0.1:514\n")).isZero();
+        assertThat(said.toString().contains("daemon.conf:4: log-syslog: UDP loses lines")).isEqualTo(scheme.equals("udp"));
+    }
 }

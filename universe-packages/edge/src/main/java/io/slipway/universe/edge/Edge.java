@@ -17,6 +17,8 @@ import io.slipway.universe.edge.tls.Certificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,12 +35,18 @@ import org.slf4j.LoggerFactory;
 final class Edge {
     private static final Logger LOG = LoggerFactory.getLogger(Edge.class);
 
+    private static final Duration LOSS_SHOWN = Duration.ofMinutes(15);
+
+    private final HaProxy haproxy;
     private final Front ports;
     private final Balancer balancer;
     private final Certificates certificates;
     private final RoutePlanner planner;
     private volatile Routes routes;
     private volatile Map<String, Fault> ownFaults = Map.of();
+    private volatile Map<String, Fault> ofLog = Map.of();
+    private long dropped;
+    private Instant droppedAt = Instant.EPOCH;
     private boolean hasApps;
     private @Nullable String thumbprint;
     private List<String> ofAcme = List.of();
@@ -58,6 +66,7 @@ final class Edge {
     /** @param owners who had the ports and hosts that several services ask for */
     Edge(Front ports, String group, HaProxy haproxy, Map<String, String> owners) {
         Balancer own = new Balancer(haproxy);
+        this.haproxy = haproxy;
         this.ports = ports;
         this.balancer = own;
         this.certificates = new Certificates(haproxy);
@@ -102,7 +111,20 @@ final class Edge {
     Map<String, Fault> faults() {
         Map<String, Fault> all = new TreeMap<>(routes.faults());
         all.putAll(ownFaults);
+        all.putAll(ofLog);
         return all;
+    }
+
+    /** Lines that the access log has dropped are a fault for a while. Each reload starts HAProxy's count again. */
+    synchronized void checkLog(Instant now) throws IOException {
+        long count = state.serves() ? haproxy.droppedLines() : 0;
+        droppedAt = count > 0 && count != dropped ? now : droppedAt;
+        dropped = count;
+        ofLog = now.isBefore(droppedAt.plus(LOSS_SHOWN))
+                ? Map.of(
+                        "the access log lacks lines that HAProxy could not write at once; add instances of edge",
+                        new Fault(FaultCode.LOG_DROPPED, ""))
+                : Map.of();
     }
 
     List<Routes.Refused> refused() {

@@ -5,6 +5,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.codes.FaultCode;
+import io.slipway.runtime.time.Clock;
 import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.Routes;
@@ -36,6 +37,7 @@ final class TrafficReports {
     /** Sends one. The leader responds when the next is due. */
     void send() throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Map<String, Traffic> known = wanted.isEmpty() ? Map.of() : edge.traffic();
+        edge.checkLog(Clock.system().now());
         Json report = Json.object()
                 .with("id", id)
                 .with("host", host)

@@ -9,6 +9,7 @@ import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
 import io.slipway.testing.SlowTest;
+import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.route.Fault;
@@ -349,6 +350,28 @@ class EdgeTest extends EdgeFixture {
                 .containsExactly(new Fault(FaultCode.CERTIFICATE_MISSING, "/safe", "", "safe.example"));
 
         edge.takeCertificates(Map.of(), "acme", List.of());
+        assertThat(edge.faults()).isEmpty();
+    }
+
+    @Test
+    void linesThatTheAccessLogDropsAreAFaultForAWhile() throws IOException, InterruptedException {
+        haproxy.close();
+        haproxy = new HaProxy("/usr/sbin/haproxy", folder, ProcessBuilder.Redirect.PIPE); // nobody reads it
+        configure(Map.of("EDGE_ACCESS_LOG", "true"));
+        route(app("/web", "VHOST=a", backend("web")));
+        Instant now = Instant.parse("2026-01-01T00:00:00Z");
+        edge.checkLog(now);
+        assertThat(edge.faults()).isEmpty();
+
+        for (int i = 0; i < 150; i++) {
+            get(http, "other", "/" + "x".repeat(700));
+        }
+        edge.checkLog(now);
+        assertThat(edge.faults().values()).extracting(Fault::code).containsExactly(FaultCode.LOG_DROPPED);
+        edge.checkLog(now.plusSeconds(1)); // the line of the last request may come after its answer
+        edge.checkLog(now.plusSeconds(600));
+        assertThat(edge.faults()).hasSize(1);
+        edge.checkLog(now.plusSeconds(1600));
         assertThat(edge.faults()).isEmpty();
     }
 }

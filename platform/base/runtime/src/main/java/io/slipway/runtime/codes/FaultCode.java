@@ -10,5 +10,6 @@ public enum FaultCode implements Code {
     CERTIFICATE_MISSING,
     CERTIFICATE_FAILING,
     NOT_APPLIED,
+    LOG_DROPPED,
     OTHER
 }

@@ -136,6 +136,15 @@ public final class HaProxy implements AutoCloseable {
         }
     }
 
+    /** How many lines of the access log the present worker could not write at once. */
+    public long droppedLines() throws IOException {
+        return ask("show info")
+                .lines()
+                .filter(line -> line.matches("DroppedLogs: [0-9]+"))
+                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .sum();
+    }
+
     /** A master loses signals for a moment after its new worker has begun to serve. Only Linux shows that. */
     private static boolean takesSignals(Process process) {
         try {
