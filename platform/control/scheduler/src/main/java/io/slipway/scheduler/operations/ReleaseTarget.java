@@ -130,6 +130,10 @@ final class ReleaseTarget {
                     given.id() + " cannot run in two versions, so only a rolling release makes this change: " + text));
         } else {
             reasons(given.id()).addAll(moved);
+            if (!change.restarts() && !moved.isEmpty() && restored.isEmpty() && hasData(given)) {
+                warnings.add(given.id() + " has data, and is stopped and started only because a tag has moved: "
+                        + String.join(", ", moved) + "; an image with @sha256:... only changes with the file");
+            }
         }
         if (restored.isEmpty()
                 && namesVersion(core, request, given)
@@ -157,6 +161,10 @@ final class ReleaseTarget {
                 || spec.scheduling().everyNode()
                 || !DataUse.of(spec).exclusive().isEmpty()
                 || (isComposed(spec) && spec.upgradeStrategy().minimumHealthCapacity() == 0);
+    }
+
+    private static boolean hasData(RunSpec spec) {
+        return spec.isResident() || !DataUse.of(spec).exclusive().isEmpty();
     }
 
     private static boolean isComposed(RunSpec spec) {

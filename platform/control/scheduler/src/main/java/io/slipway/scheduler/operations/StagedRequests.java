@@ -117,6 +117,18 @@ final class StagedRequests {
                             app.toString(),
                             "")));
         }
+        if (policy.strategy() == ReleasePolicy.Strategy.CANARY) {
+            changes.apps().stream()
+                    .filter(StagedRequests::restarts)
+                    .filter(app -> ProxyKind.of(Objects.requireNonNull(app.after()))
+                            .contains(ProxyKind.VIP))
+                    .forEach(app -> remarks.add(new Warning(
+                            WarningCode.OTHER,
+                            "the virtual IP of " + app.id() + " divides only new connections, so clients that stay"
+                                    + " connected do not try the canary; limit the age of their connections",
+                            app.id().toString(),
+                            "")));
+        }
         return new SchedulerApi.Deployment(made.id(), made.version(), made.steps(), made.created(), remarks);
     }
 
