@@ -72,6 +72,10 @@ public record BackupReport(Terminal terminal, boolean json) {
             all.stream()
                     .filter(one -> one.last().isEmpty() || one.failed() || one.skipped())
                     .forEach(one -> line("Not saved", one.title() + ": " + whyNot(one)));
+            all.stream()
+                    .filter(one -> one.last().isPresent() && !one.failed() && !one.skipped())
+                    .filter(one -> !one.note().isEmpty())
+                    .forEach(one -> line("Note", one.title() + ": " + one.note()));
         }
     }
 

@@ -71,6 +71,7 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
         String own = volume.flatMap(DataVolume::ownBackups)
                 .map(place -> "its package keeps backups in " + place)
                 .orElse("");
+        String caveat = volume.map(DataVolume::caveat).orElse("");
         return new DataRow(
                 history.origin(),
                 volume.map(DataVolume::id).orElse(""),
@@ -88,7 +89,7 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
                 !exemption.isEmpty()
                         || volume.filter(one -> one.kind() == DataVolume.Kind.LOST)
                                 .isPresent(),
-                Stream.of(history.failure(), exemption, own)
+                Stream.of(history.failure(), exemption, own, exemption.isEmpty() ? caveat : "")
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining("; ")));
     }

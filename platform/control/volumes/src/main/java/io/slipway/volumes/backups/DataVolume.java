@@ -67,6 +67,13 @@ public record DataVolume(
         return values("OWN").filter(place -> !place.isEmpty()).findFirst();
     }
 
+    /** Returns why its backups may not fit to those of other volumes; empty if it has none beside it, or a dump. */
+    String caveat() {
+        return several && values("ONLY").allMatch(String::isBlank)
+                ? "saved at another moment than the other volumes of its app; if they must fit together, save a dump"
+                : "";
+    }
+
     /** Of a shared volume, a file is left out only if all its users leave it out. */
     BackupCalls.Rules rules() {
         List<List<String>> only = values("ONLY").map(DataVolume::paths).toList();

@@ -251,4 +251,18 @@ class VolumeBackupsTest implements DataNodes {
         assertThat(backups.find("/shop/db", "/shop/db0")).isCompletedExceptionally();
         assertThat(done(backups.find("/", "/shop/db0")).snapshots()).containsExactly(snapshot);
     }
+
+    @Test
+    void volumesOfOneAppSayThatTheyAreSavedAtDifferentMoments() {
+        add("/alone", 0);
+        Map.of("/dumps", Map.of("SLIPWAY_BACKUP_ONLY", "all.sql"), "/two", Map.<String, String>of())
+                .forEach((app, labels) -> volumes.add(new DataVolume(
+                        app, "f", app, new DataVolume.Title(app, app, 0, "data"), DataVolume.Kind.PRESENT, NODE, List.of(labels), true)));
+
+        assertThat(listing().volumes())
+                .hasSize(3)
+                .filteredOn(row -> row.note().contains("another moment"))
+                .map(DataListing.DataRow::app)
+                .containsExactly("/two");
+    }
 }
