@@ -132,6 +132,17 @@ class TeamOwnersTest {
     }
 
     @Test
+    void anAdminWhoTakesRolesAwayIsToldOfTheSecrets() {
+        cluster.addDeveloper("lea", "/shop");
+        run("admin", "auth user grant lea developer /shop/web");
+        run("admin", "auth user grant lea viewer /bank");
+        assertThat(run("admin", "auth user revoke lea developer /shop/web")).doesNotContain("could read");
+        run("admin", "auth user grant lea developer /lab");
+        assertThat(run("admin", "auth user revoke lea developer /lab")).contains("lea could read the secrets below /lab");
+        assertThat(run("admin", "auth user remove lea")).contains("lea could read the secrets below /shop").doesNotContain("/bank");
+    }
+
+    @Test
     void theNextTeamOfANameFindsNothing() {
         cluster.admin("slipway team create old --account marker");
         cluster.useToken("admin", "ci:old:marker");

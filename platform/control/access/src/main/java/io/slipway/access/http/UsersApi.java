@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /acs/api/v1/users}: users, service accounts and their roles. For admins only. */
@@ -51,7 +53,7 @@ final class UsersApi {
                     .by((api, request, path) -> api.change(request, path.get("uid"))),
             Route.of("deleteUser", "DELETE", ONE, Need.ADMINISTER, "Removes a user.")
                     .returns(204)
-                    .by((api, request, path) -> noContent(() -> api.directory.remove(path.get("uid")))),
+                    .by((api, request, path) -> api.losing(path.get("uid"), true, api.directory::remove)),
             Route.of("revokeUserTokens", "DELETE", ONE + "/tokens", Need.ADMINISTER, "Revokes all tokens of a user.")
                     .returns(204)
                     .by((api, request, path) -> noContent(() -> api.directory.revokeAll(path.get("uid")))),
@@ -68,12 +70,7 @@ final class UsersApi {
             Route.of("revokeRole", "DELETE", GRANTS, Need.ADMINISTER, "Takes a role from a user.")
                     .query(Parameter.text("role", "The role."), Parameter.text("path", "Its path; / without it."))
                     .returns(204)
-                    .by((api, request, path) -> noContent(() -> api.directory.revoke(
-                            path.get("uid"),
-                            new GrantRow(
-                                            request.query().first("role"),
-                                            request.query().first("path"))
-                                    .parsed()))));
+                    .by((api, request, path) -> api.revoke(request, path.get("uid"))));
 
     private record UserChange(
             Optional<String> description,
@@ -163,6 +160,37 @@ final class UsersApi {
         return hashed(password)
                 .thenCompose(hash -> directory.change(uid, body.description(), hash, key))
                 .thenApply(user -> HttpResponse.empty(204));
+    }
+
+    private CompletableFuture<HttpResponse> revoke(HttpRequest request, String uid) {
+        Grant grant = new GrantRow(request.query().first("role"), request.query().first("path")).parsed();
+        return losing(uid, false, any -> directory.revoke(uid, grant));
+    }
+
+    /** Takes roles away, and warns of the secrets that the user may still know. */
+    private CompletableFuture<HttpResponse> losing(
+            String uid, boolean removed, Function<String, CompletableFuture<User>> change) {
+        List<Grant> before =
+                directory.accounts().user(uid).map(this::secretRoles).orElse(List.of());
+        return change.apply(uid).thenApply(user -> {
+            List<Grant> left = removed ? List.of() : secretRoles(user);
+            return HttpResponse.empty(204)
+                    .withWarnings(before.stream()
+                            .filter(was -> left.stream().noneMatch(is -> was.path().isWithin(is.path())))
+                            .map(was -> uid + " could read the secrets below " + was.path()
+                                    + (was.role() == Role.DEVELOPER ? "" : ", and may have tokens of its CI accounts")
+                                    + ". Change them; 'slipway secret list' shows the secrets")
+                            .distinct()
+                            .toList());
+        });
+    }
+
+    private List<Grant> secretRoles(User user) {
+        return Stream.concat(
+                        user.grants().stream(),
+                        user.remote().stream().flatMap(remote -> sessions.grantsOfGroups(remote.groups()).stream()))
+                .filter(grant -> grant.role() != Role.VIEWER)
+                .toList();
     }
 
     CompletableFuture<Optional<String>> hashed(Optional<String> password) {
