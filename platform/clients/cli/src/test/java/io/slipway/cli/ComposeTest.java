@@ -189,4 +189,15 @@ class ComposeTest {
         answer("GET /v1/jobs", 200, "[{'id':'store.seed'}]");
         assertThat(CommandRun.withInput(door, file, "import", "-").out()).contains("releaseJobs");
     }
+
+    @Test
+    void aClusterWithLoginsGetsAWarningOfPasswordsInVariablesThatStrictAllows() {
+        String file = WEB + "    environment: {DB_PASSWORD: hunter2}";
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run").err()).doesNotContain("DB_PASSWORD");
+
+        answer("GET /system/v1/about", 200, "{'features':{'auth':true}}");
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run", "--strict").err())
+                .contains("can read DB_PASSWORD of /store/web")
+                .doesNotContain("hunter2", "--strict allows no");
+    }
 }

@@ -6,6 +6,8 @@ import io.slipway.http.HttpResponse;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code slipway package}: installing, changing and removing. */
 class PackageTest {
@@ -52,7 +54,7 @@ class PackageTest {
         assertThat(run.err()).contains("kafka cannot start on this cluster", "tls-folder");
 
         door.on("GET /system/v1/about", 200, "{\"features\":{\"auth\":true,\"tls\":true}}");
-        assertThat(CommandRun.of(door, "package", "install", "kafka").err()).isEmpty();
+        assertThat(CommandRun.of(door, "package", "install", "kafka", "--set", "security.login=true").err()).isEmpty();
     }
 
     @Test
@@ -206,5 +208,21 @@ class PackageTest {
         door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[" + bank + "," + bank.replace("bank", "shop") + "]}");
         assertThat(CommandRun.of(door, "package", "install", "kafka").err())
                 .contains("/bank and /shop", "--set service.name=bank/kafka");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kafka, node.count=3, true",
+        "kafka, security.login=false, true",
+        "kafka, security.login=true, false",
+        "kafka, security.admin-password=kafka/admin, false",
+        "cassandra, node.count=3, false"
+    })
+    void warnsThatKafkaCannotGetALoginLater(String name, String option, boolean warns) {
+        door.on("POST /package/install", 200, "{}");
+        CommandRun run = CommandRun.of(door, "package", "install", name, "--set", option);
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.err().contains("No update can add a login")).isEqualTo(warns);
     }
 }

@@ -336,4 +336,15 @@ class ServiceTest {
         assertThat(CommandRun.of(door, "service", "other", "pods").err()).contains("there is no service 'other'");
         assertThat(CommandRun.of(door, "service", "kafka").exitCode()).isEqualTo(2);
     }
+
+    @Test
+    void aNewPasswordNamesTheRestartOfItsClients() {
+        users(plan("COMPLETE", "\"status\":\"COMPLETE\",\"reason\":\"changed the user bob\""));
+        door.on("GET " + SECRET.replace("alice", "bob"), 404, "{}").on("PUT " + SECRET.replace("alice", "bob"), 201, "{}");
+
+        assertThat(CommandRun.of(door, "service", "kafka", "user", "password", "bob").err())
+                .contains("new connections of bob fail", "slipway secret restart kafka/users/bob");
+        assertThat(CommandRun.of(door, "service", "kafka", "user", "password", "bob", "--secret", "kafka/new").err())
+                .contains("slipway secret restart kafka/new");
+    }
 }

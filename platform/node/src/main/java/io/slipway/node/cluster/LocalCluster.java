@@ -270,6 +270,9 @@ public final class LocalCluster implements Node {
             lines.add("");
             lines.addAll(howToLogIn());
             lines.addAll(isolation);
+        } else {
+            lines.add("  warning   no login: every user of this machine and every container can control the cluster,");
+            lines.add("            and run programs as you. `slipway up --auth` requires one");
         }
         lines.add("");
         lines.add(String.format(

@@ -15,6 +15,7 @@ import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.node.process.Distribution;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An agent that starts nothing. It keeps what the master sends it, and reports that as running. */
+/** An agent that starts nothing. It keeps what the master sends it, and reports that as running. With "unkept" in its id, a task has an image with a VOLUME. */
 final class RecordingAgent implements AgentGateway.Listener {
     final List<TaskInfo> launched = new CopyOnWriteArrayList<>();
     final Set<TaskId> killed = ConcurrentHashMap.newKeySet();
@@ -51,19 +52,20 @@ final class RecordingAgent implements AgentGateway.Listener {
     @Override
     public void onMessage(ToAgent message) {
         if (message instanceof ToAgent.Run run) {
-            report(Objects.requireNonNull(run.framework().id()), run.task().taskId(), TaskState.TASK_RUNNING);
+            String words = run.task().taskId().value().contains("unkept") ? FixedWording.UNKEPT_VOLUME.with("/db is deleted") : "";
+            report(Objects.requireNonNull(run.framework().id()), run.task().taskId(), TaskState.TASK_RUNNING, words);
             launched.add(run.task());
         } else if (message instanceof ToAgent.Kill kill) {
             killed.add(kill.taskId());
-            report(kill.frameworkId(), kill.taskId(), TaskState.TASK_KILLED);
+            report(kill.frameworkId(), kill.taskId(), TaskState.TASK_KILLED, "");
         } else if (message instanceof ToAgent.Ping) {
             session.send(new FromAgent.Pong());
         }
     }
 
-    private void report(FrameworkId framework, TaskId task, TaskState state) {
+    private void report(FrameworkId framework, TaskId task, TaskState state, String message) {
         TaskStatus status = TaskStatus.of(
-                task, state, TaskStatus.Source.SOURCE_EXECUTOR, Clock.system().now());
+                task, state, TaskStatus.Source.SOURCE_EXECUTOR, Clock.system().now()).because(null, message);
         session.send(new FromAgent.Update(framework, status, state));
     }
 

@@ -75,6 +75,7 @@ class AuthSystemTest {
             assertThat(slipway.output().split("admin, password ", -1))
                     .as("shown by the first start only")
                     .hasSize(2);
+            assertThat(slipway.output()).doesNotContain("no login");
             slipway.logIn("admin", password);
             assertThat(add(slipway.url(), text, "/team/b")).isZero();
             restoringAVersionChecksPermissions(slipway, text);

@@ -216,7 +216,7 @@ public final class DockerContainerizer implements Containerizer {
         Started started = started(spec, inspected);
         records.saveStarted(started);
         Container container = watch(spec, started, output, images.withDigest(image, present));
-        names.warning().or(() -> NewVolumes.unkept(inspected)).ifPresent(container.warning()::complete);
+        NewVolumes.withUnkept(names.warning(), inspected).ifPresent(container.warning()::complete);
         return container;
     }
 

@@ -6,6 +6,7 @@ import io.slipway.client.Deployment;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.deploy.watch.Obstacles;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.text.Format;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class AppReport {
 
     private static String detail(Task task) {
         if (task.running() && task.healthy().orElse(true)) {
-            return "";
+            return FixedWording.unkeptVolume(task.message()).orElse("");
         }
         return task.running() ? task.lastHealthFailure() : task.message();
     }

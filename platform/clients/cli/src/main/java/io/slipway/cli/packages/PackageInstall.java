@@ -7,6 +7,7 @@ import io.slipway.client.App;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.InstalledApps;
+import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.OwnPaths;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
@@ -78,6 +79,7 @@ final class PackageInstall extends ApiCommand {
         Json installed = PackageErrors.explained(client(), name, () -> packageRemoval.install(order));
         String id = installed.get("appId").text("");
         List<String> apps = id.isEmpty() ? List.of() : InstalledApps.of(client(), id);
+        OpenPackage.warning(name, options).ifPresent(warning -> context().warn(warning + "."));
         warnWithoutTokens(apps);
         checkJava(id, apps);
         if (waitOptions.waits() && !id.isEmpty()) {

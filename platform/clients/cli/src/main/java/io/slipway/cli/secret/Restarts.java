@@ -57,7 +57,7 @@ final class Restarts {
         if (!outdated.isEmpty()) {
             context.terminal()
                     .note("Tasks of " + String.join(", ", outdated) + " keep their value until 'slipway secret restart "
-                            + path + "'.");
+                            + path + "'. If it is a password that has changed, their new connections fail.");
         }
         return List.of();
     }

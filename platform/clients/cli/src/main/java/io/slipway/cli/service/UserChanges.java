@@ -165,6 +165,7 @@ final class UserChanges {
             Map<String, String> parameters = new LinkedHashMap<>(Map.of("secret", path));
             if (!secret.isEmpty()) {
                 change(service, SET, USER, user, parameters);
+                warn(user, path);
                 return;
             }
             Secrets secrets = client().secrets();
@@ -182,6 +183,12 @@ final class UserChanges {
                 throw e;
             }
             terminal().note("The password is in the secret " + path + ".");
+            warn(user, path);
+        }
+
+        private void warn(String user, String path) {
+            context().warn("new connections of " + user + " fail until its clients have the new password;"
+                    + " 'slipway secret restart " + path + "' restarts the apps that use that secret.");
         }
     }
 

@@ -195,6 +195,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
             applier.apply(plan, chosen.rights.wipe(), volumes);
             applier.records().finished();
         } catch (DeployException e) {
+            applier.kinds().all().forEach(kind -> kind.staying().forEach(applier.cluster()::warn));
             throw e.as(
                     e.code() == DeployException.Code.INVALID ? DeployException.Code.FAILED : e.code(),
                     e.getMessage() + "\nThe earlier steps stay applied. Run it again to go on.");

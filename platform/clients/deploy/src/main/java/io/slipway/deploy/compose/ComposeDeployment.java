@@ -110,6 +110,7 @@ public final class ComposeDeployment {
                                 : new NodeImages(caller, client, facts.nodes())::inspect)
                 .translate(project, notes);
         request.options.report(caller, notes);
+        warnOfPasswords(patience);
         earlier.refuseLeftBehind(translation); // the images may have volumes that the file does not name
         earlier.takeOver(request.dryRun);
         if (!request.dryRun) {
@@ -117,6 +118,13 @@ public final class ComposeDeployment {
         } else if (project.services().values().stream().anyMatch(service -> service.has("build"))) {
             caller.note("A dry run builds nothing, so it does not show which images would change.");
         }
+    }
+
+    /** This is no note, because {@code --strict} would refuse files that it has accepted. */
+    private void warnOfPasswords(Patience patience) {
+        PlainPasswords.in(translation.group())
+                .filter(any -> patience.retry(() -> ClusterFacts.ifOffered(() -> client.hasFeature("auth"), false)))
+                .ifPresent(caller::warn);
     }
 
     /** The images that a deployment builds. */

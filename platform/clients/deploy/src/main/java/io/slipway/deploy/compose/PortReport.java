@@ -44,11 +44,10 @@ record PortReport(Caller caller, SlipwayClient client, ClusterFacts facts, Trans
             }
         }
         if (!facts.local()
-                && facts.allPorts()
                 && facts.confined()
                 && translation.published().stream().anyMatch(port -> !isShared(port))) {
             caller.note("Published ports are open to other teams too."
-                    + " The services of this file reach each other without 'ports'.");
+                    + (facts.allPorts() ? " The services of this file reach each other without 'ports'." : ""));
         }
         if (!facts.local()) {
             printUnpublished(tasks);

@@ -10,6 +10,7 @@ import io.slipway.client.ReleasePlan;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.compose.group.Translation;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.BuildInfo;
 import io.slipway.definitions.comparison.FileDiff;
@@ -28,6 +29,7 @@ import io.slipway.deploy.watch.ReleaseProgress;
 import io.slipway.deploy.watch.ServedRoutes;
 import io.slipway.deploy.watch.ShutdownAction;
 import io.slipway.deploy.watch.UiLinks;
+import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.util.LinkedHashMap;
@@ -215,6 +217,7 @@ final class ReleaseRunner {
                     .filter(app -> app.json().get("coverage").isObject())
                     .flatMap(app -> outageRetry.retry(() -> report.passedOver(app.id(), app.behind())).stream())
                     .forEach(line -> log.detail("warning: " + line));
+            watch.last().apps().stream().flatMap(ReleaseRunner::unkeptData).forEach(log::detail);
             ServedRoutes routes = ServedRoutes.of(
                     client, watch.last().apps().stream().flatMap(app -> app.labels().keySet().stream()));
             desired.ids().forEach(id -> routes.faults(id).forEach(line -> log.detail("warning: " + line)));
@@ -235,6 +238,7 @@ final class ReleaseRunner {
         List<ReleaseResult.FailedTask> failedTasks =
                 new FailureReport(client).failedTasks(watch.failures(), watch.previous());
         failedTasks.forEach(this::report);
+        NotUndone.jobs(now).forEach(line -> log.detail("warning: " + line));
         boolean rollsBack = now.deployments().size() > 1;
         DeployException failure = rollsBack
                 ? rolledBack(now, reason)
@@ -243,6 +247,15 @@ final class ReleaseRunner {
                         desired.id() + " was not released: " + reason + ".\n" + release.describe(now) + ".");
         caller.report(result(now, diff, Optional.of(failure.code()), reason, failedTasks));
         throw failure.ofRelease(now.id());
+    }
+
+    /** Only a started container shows the volumes of its image. The reader of Compose files warns by itself. */
+    private static Stream<String> unkeptData(App app) {
+        return app.tasks().stream()
+                .filter(any -> !app.labels().containsKey(Translation.SERVICE_LABEL))
+                .flatMap(task -> FixedWording.unkeptVolume(task.message()).stream())
+                .distinct()
+                .map(text -> "warning: " + app.id() + ": " + EscapedText.line(text));
     }
 
     private DeployException rolledBack(Release rollingBack, String reason) {

@@ -36,6 +36,7 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
         Groups.Rollback plan = planned(() -> releaser.client().groups().planRollback(group, to, withoutData));
         releaser.caller().note("The rollback of " + group + " goes to version " + plan.version() + ".");
         plan.kept().forEach(line -> releaser.caller().warn(line + "."));
+        warn(plan.apps());
         return releaser.run(
                 new Specification(
                         group, plan.apps(), Collections.nCopies(plan.apps().size(), "")),
@@ -46,7 +47,12 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
     private Event.Result ofOne(Kind kind, String id) {
         App app = releaser.patiently(() -> Apps.get(releaser.client(), kind.noun(), id));
         Json earlier = planned(() -> earlier(app));
+        warn(List.of(earlier));
         return releaser.run(new Specification(earlier), List.of(), BuildInfo.of(new App(earlier).labels()));
+    }
+
+    private void warn(List<Json> earlier) {
+        new NotUndone(releaser.client()).before(earlier).forEach(line -> releaser.caller().warn(line + "."));
     }
 
     private Json earlier(App app) {

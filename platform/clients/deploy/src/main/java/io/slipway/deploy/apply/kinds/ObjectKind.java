@@ -171,6 +171,11 @@ public abstract class ObjectKind {
     /** Called once after all objects are applied. */
     public void finish() {}
 
+    /** After a failure: a sentence for each change of this run that may be its cause, and that no rollback undoes. */
+    public List<String> staying() {
+        return List.of();
+    }
+
     /** The fields of an object that have these names, and are set. */
     static Json only(Json json, String... names) {
         Map<String, Json> fields = new LinkedHashMap<>();

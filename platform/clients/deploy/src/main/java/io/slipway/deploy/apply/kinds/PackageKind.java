@@ -11,6 +11,7 @@ import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.release.Releaser;
+import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
 import java.util.Base64;
@@ -131,6 +132,10 @@ final class PackageKind extends ObjectKind {
             return cluster.deploymentOf(apps).isPresent() ? step.with(Step.Action.WAIT) : step;
         }
         Json rendered = rendered(step);
+        if (step.action() == Step.Action.CREATE) {
+            OpenPackage.warning(step.after().get("package").text(""), step.after().get(OPTIONS))
+                    .ifPresent(warning -> cluster.warn(object.placed(warning)));
+        }
         if (dropsOptions(step)) {
             refuseLostNodes(step, rendered);
         }

@@ -11,6 +11,7 @@ import io.slipway.runtime.id.Ids;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class SecretKind extends ObjectKind {
     private static final Duration RENEWAL = Duration.ofDays(60);
 
     private final Sops sops;
+    private final List<String> changed = new ArrayList<>();
     private final Supplier<Json> login = cluster.reads.of(client.accounts()::whoami);
 
     SecretKind(Cluster cluster) {
@@ -201,7 +203,16 @@ final class SecretKind extends ObjectKind {
         } else {
             client.secrets().change(object.id(), value);
             cluster.changing.remove(object.id());
+            changed.add(object.id());
         }
+    }
+
+    @Override
+    public List<String> staying() {
+        return changed.stream()
+                .map(path -> "the secret " + path + " keeps its new value; 'slipway secret rollback " + path
+                        + " --restart' restores the earlier one")
+                .toList();
     }
 
     @Override

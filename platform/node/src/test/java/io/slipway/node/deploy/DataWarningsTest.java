@@ -1,0 +1,98 @@
+package io.slipway.node.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.node.policy.PolicyCluster;
+import io.slipway.testing.Checkout;
+import io.slipway.testing.SlowTest;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands say which data they do not keep, and what they do not undo. */
+@SlowTest
+class DataWarningsTest {
+    @TempDir
+    static Path folder;
+
+    private static PolicyCluster cluster;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = PolicyCluster.start(folder, true);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static String run(int exitCode, String line) {
+        StringWriter said = new StringWriter();
+        assertThat(cluster.cli(PolicyCluster.ADMIN, "slipway " + line, said, said)).as(said::toString).isEqualTo(exitCode);
+        return said.toString();
+    }
+
+    private static String deploy(int exitCode, String yaml, String options) throws IOException {
+        return run(exitCode, "deploy -f " + Files.writeString(folder.resolve("app.yaml"), yaml) + options);
+    }
+
+    @Test
+    void aVolumeOfTheImageIsNamedByTheReleaseAndTheStatus() throws IOException {
+        assertThat(deploy(0, "{id: /unkept, cmd: run, instances: 2}", "")).containsOnlyOnce("warning: /unkept: what it writes to the VOLUME /db");
+        assertThat(run(0, "app status /unkept")).contains("what it writes to the VOLUME /db");
+        assertThat(deploy(0, "{id: /unkept-pod, containers: [{name: c, exec: {command: {shell: run}}, resources: {cpus: 1, mem: 32}}]}", ""))
+                .contains("warning: /unkept-pod: what it writes to the VOLUME /db");
+        assertThat(deploy(0, "{id: /kept, cmd: run}", "")).doesNotContain("VOLUME");
+    }
+
+    @Test
+    void aRollbackNamesTheSecretsThatHaveChanged() throws IOException {
+        run(0, "secret create keyed/key --generate");
+        for (String command : new String[] {"one", "two"}) {
+            deploy(0, "{id: /keyed/web, cmd: " + command + ", env: {KEY: {fromSecret: keyed/key}}}", "");
+        }
+        assertThat(run(0, "app rollback /keyed/web --dry-run")).doesNotContain("another value");
+        assertThat(run(0, "secret create keyed/key --generate --replace")).contains("Tasks of /keyed/web keep their value", "new connections fail");
+        assertThat(run(0, "app rollback /keyed/web --dry-run")).contains("slipway secret rollback keyed/key --to 1 --restart");
+        assertThat(run(0, "group rollback /keyed --dry-run")).contains("keyed/key has got another value");
+        run(0, "secret rollback keyed/key");
+        assertThat(run(0, "app rollback /keyed/web")).doesNotContain("another value");
+    }
+
+    @Test
+    void aFailedReleaseAndARollbackNameTheJobsThatHaveRun() throws IOException {
+        deploy(0, "{id: /migrated, cmd: one}", "");
+        deploy(0, "{id: /migrated, cmd: two}", "");
+        assertThat(run(0, "app rollback /migrated --dry-run")).doesNotContain("no rollback undoes");
+        assertThat(deploy(4, "{id: /migrated, cmd: three}", " --job migrate --timeout 1s")).contains("has run, and no rollback undoes it");
+        assertThat(run(0, "app rollback /migrated --dry-run")).contains("has run, and no rollback undoes it");
+    }
+
+    @Test
+    void aFailedApplyNamesTheSecretThatItHasChanged() throws IOException {
+        run(0, "team create builds --account one --account two");
+        Path files = Files.createDirectory(folder.resolve("shop"));
+        String head = "folder: {name: shop, path: /shop}\nsecrets: {shop/token: {tokenOf: 'ci:builds:%s'}}\n";
+        Files.writeString(files.resolve("folder.yaml"), head.formatted("one"));
+        run(0, "apply " + files);
+        Files.writeString(files.resolve("folder.yaml"), head.formatted("two"));
+        Files.writeString(files.resolve("web.yaml"), "{id: /shop/web, cmd: run, cpus: 5000, env: {TOKEN: {fromSecret: shop/token}}}");
+
+        assertThat(run(4, "apply " + files + " --timeout 1s")).contains("shop/token keeps its new value", "The earlier steps stay applied");
+    }
+
+    @Test
+    void aPlanSaysThatKafkaCannotGetALoginLater() throws IOException {
+        run(0, "package repo add own " + Checkout.path("universe-packages/packages").toUri());
+        Path files = Files.createDirectory(folder.resolve("data"));
+        Files.writeString(files.resolve("folder.yaml"), "folder: {name: data, path: /data}\npackages: {/data/kafka: {package: kafka}}\n");
+
+        assertThat(run(6, "apply " + files + " --dry-run")).contains("No update can add a login");
+    }
+}
