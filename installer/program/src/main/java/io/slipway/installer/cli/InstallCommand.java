@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
             UpgradeCommand.class,
             RollbackCommand.class,
             FinalizeCommand.class,
+            EncryptCommand.class,
             BackupCommand.class,
             UninstallCommand.class
         },

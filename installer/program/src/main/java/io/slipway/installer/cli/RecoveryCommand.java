@@ -2,7 +2,9 @@ package io.slipway.installer.cli;
 
 import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.file.BackupKey;
+import io.slipway.backups.file.GivenKey;
 import io.slipway.backups.file.InstallerFiles;
+import io.slipway.backups.file.LogKeyring;
 import io.slipway.backups.file.OpenedBackup;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
@@ -61,8 +63,11 @@ abstract class RecoveryCommand extends HostsCommand {
             description = "Your SSH key; its path is written into cluster.yaml.")
     private String sshKey = "";
 
-    /** @param epoch the highest in its location; 0 for a file */
-    record Chosen(String name, OpenedBackup backup, long epoch) {}
+    /**
+     * @param epoch the highest in its location; 0 for a file
+     * @param logKeys those of the key file, if the backup needs some
+     */
+    record Chosen(String name, OpenedBackup backup, long epoch, LogKeyring logKeys) {}
 
     RecoveryCommand(InstallerContext context) {
         super(context);
@@ -92,7 +97,9 @@ abstract class RecoveryCommand extends HostsCommand {
             throw CommandException.usage("name the FILE of a backup, or its location in --from");
         }
         if (from.isEmpty()) {
-            return new Chosen(backupName, BackupFile.open(context().folder().resolve(backupName), key()), 0);
+            Path file = context().folder().resolve(backupName);
+            GivenKey given = GivenKey.of(Optional.ofNullable(keyFile).map(context().folder()::resolve), file);
+            return new Chosen(backupName, BackupFile.open(file, given.backup()), 0, given.log());
         }
         BackupKey key = key().orElseThrow(
                         () -> CommandException.usage("the backups in " + from + " are encrypted; add --key-file"));
@@ -109,7 +116,8 @@ abstract class RecoveryCommand extends HostsCommand {
             return new Chosen(
                     backupName,
                     BackupFile.open(store.get(backupName), backupName, Optional.of(key)),
-                    new StoredEpochs(store).highest());
+                    new StoredEpochs(store).highest(),
+                    LogKeyring.NONE);
         }
     }
 

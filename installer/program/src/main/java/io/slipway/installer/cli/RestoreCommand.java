@@ -13,6 +13,7 @@ import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.LostAgents;
 import io.slipway.installer.rollout.MasterRestore;
 import io.slipway.installer.rollout.Rollout;
+import io.slipway.installer.state.SavedLogKeys;
 import io.slipway.runtime.files.WholeFile;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -104,6 +105,7 @@ final class RestoreCommand extends RecoveryCommand {
         Optional<String> edited = withNewHosts();
         try (Session session = session(edited.map(text -> new ClusterFile(path(), InventoryReader.read(text)))
                 .orElseGet(this::clusterFile))) {
+            new SavedLogKeys(session.state()).prepareRestore(chosen.backup().state(), chosen.name(), chosen.logKeys());
             ReleaseArchive release = session.recoveredRelease();
             Rollout rollout = session.restoring(release);
             MasterRestore restore = new MasterRestore(

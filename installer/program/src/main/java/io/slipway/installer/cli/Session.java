@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A run of the installer: the cluster's configuration, the installer's state, and the connections to the hosts. */
 final class Session implements AutoCloseable {
-    private static final String MASTERS = "masters";
+    private static final String MASTERS = StateFolder.MASTERS;
     private static final String DISTRIBUTION_PROPERTY = "slipway.dist";
     private static final int TOKEN_BYTES = 32;
 

@@ -24,7 +24,8 @@ final class DaemonSettings {
             "tls-certificate",
             "tls-key",
             "auth",
-            "initial-admin-file");
+            "initial-admin-file",
+            "log-key-file");
 
     /** With other values, the installer and the agents could not find the masters. */
     private static final Map<String, String> OF_MASTERS = Map.of(

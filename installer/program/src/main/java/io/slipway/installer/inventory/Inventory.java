@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param docker the engine to install on the agents; empty for none
  * @param buildah whether to install it on the agents
  * @param dockerRegistry the same for the program that the package {@code registry} runs
+ * @param sealLogKey whether masters keep the keys of the log encrypted by systemd
  */
 public record Inventory(
         String clusterName,
@@ -50,7 +51,8 @@ public record Inventory(
         boolean buildah,
         boolean dockerRegistry,
         Optional<Names> names,
-        NetworkSettings network) {
+        NetworkSettings network,
+        boolean sealLogKey) {
     /** The installer's service account in clusters with a login. */
     public static final String OWN_ACCOUNT = "slipway-installer";
 
@@ -139,7 +141,8 @@ public record Inventory(
                 buildah,
                 dockerRegistry,
                 users,
-                network);
+                network,
+                sealLogKey);
     }
 
     /**

@@ -142,7 +142,8 @@ public final class InventoryReader {
                 flag(Key.BUILDAH).orElse(false),
                 flag(Key.DOCKER_REGISTRY).orElse(false),
                 flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
-                network());
+                network(),
+                flag(Key.SEAL_LOG_KEY).orElse(false));
     }
 
     /** Reads the {@link NetworkSettings#lines} that the installer has saved. */

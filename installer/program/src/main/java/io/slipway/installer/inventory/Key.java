@@ -104,6 +104,13 @@ public enum Key {
             "a file",
             "none",
             "Private key of this certificate: PKCS #8 in PEM format, not encrypted, mode 0600."),
+    SEAL_LOG_KEY(
+            "seal-log-key",
+            "",
+            "true or false",
+            "`false`",
+            "Whether the masters keep the key of their log sealed by `systemd-creds`, with the TPM if they have one."
+                    + " Needs systemd 250."),
     ARCHIVE(
             "archive",
             "",

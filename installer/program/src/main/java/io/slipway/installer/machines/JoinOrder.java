@@ -116,6 +116,7 @@ public record JoinOrder(
                 hosts.buildah(),
                 false, // a registry needs a machine that stays
                 hosts.names(),
-                usual.network());
+                usual.network(),
+                false);
     }
 }

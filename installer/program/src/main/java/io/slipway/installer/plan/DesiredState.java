@@ -60,6 +60,9 @@ public final class DesiredState {
         List<Item> services = new ArrayList<>();
         if (node.spec().isMaster()) {
             services.add(daemon(items, "master", MASTER_USER, masterSettings(node), node));
+            if (sealsLogKey()) {
+                services.add(new Item.NoFile(Layout.LOG_KEY));
+            }
         }
         if (node.spec().runsTasks()) {
             inventory.docker().map(this::engine).ifPresent(items::add);
@@ -110,6 +113,12 @@ public final class DesiredState {
         // Tasks of other users reach their sandboxes through the agent's folder.
         items.add(new Item.Folder(Layout.LIB + "/" + role, owner, role.equals("agent") ? "711" : "700"));
         secrets.tls().ifPresent(tls -> certificates(items, tls, role, owner, settings, node));
+        if (role.equals("master") && sealsLogKey()) {
+            inputs.add(new Item.SealedFile(Layout.SEALED_LOG_KEY, secrets.logKeys().text()));
+        } else if (role.equals("master") && !secrets.logKeys().isEmpty()) { // it reads new keys without a restart
+            items.add(new Item.TextFile(Layout.LOG_KEY, owner, "600", secrets.logKeys().text(), true, false));
+            settings.put("log-key-file", Layout.LOG_KEY);
+        }
         inputs.add(new Item.TextFile(Layout.settings(role), owner, "600", conf(settings), true, true));
         inputs.add(new Item.TextFile(
                 Layout.unitFile(role),
@@ -120,7 +129,8 @@ public final class DesiredState {
                                 node,
                                 inventory.ports(),
                                 inventory.containerDns(),
-                                inventory.proxy().isSet())
+                                inventory.proxy().isSet(),
+                                sealsLogKey())
                         : Units.agent(node, inventory.proxy().isSet()),
                 false,
                 true));
@@ -166,6 +176,10 @@ public final class DesiredState {
     private static Item certificate(String folder, String owner, Secrets.TlsFile file) {
         return new Item.TextFile(
                 folder + "/" + file.name(), owner, file.secret() ? "600" : "644", file.content(), file.secret(), false);
+    }
+
+    private boolean sealsLogKey() {
+        return inventory.sealLogKey() && !secrets.logKeys().isEmpty();
     }
 
     private boolean tls() {

@@ -147,6 +147,62 @@ public sealed interface Item {
         }
     }
 
+    /** The keys of the log, encrypted by {@code systemd-creds} for this host. */
+    record SealedFile(String name, String content) implements Item {
+        @Override
+        public Kind kind() {
+            return Kind.FILE;
+        }
+
+        @Override
+        public String fingerprint() {
+            return "sealed " + sha256(content);
+        }
+
+        @Override
+        public String look() {
+            return "look_sealed " + name;
+        }
+
+        @Override
+        public String make() {
+            return "make_sealed " + name + " <<'END'\n" + base64(content) + "END";
+        }
+
+        @Override
+        public String toString() {
+            return id();
+        }
+    }
+
+    /** A file that must not stay once the daemon has restarted. */
+    record NoFile(String name) implements Item {
+        @Override
+        public Kind kind() {
+            return Kind.FILE;
+        }
+
+        @Override
+        public String fingerprint() {
+            return ABSENT;
+        }
+
+        @Override
+        public String look() {
+            return "look_file " + name + " root";
+        }
+
+        @Override
+        public String make() {
+            return "rm -f \"$R" + name + "\"";
+        }
+
+        @Override
+        public boolean activates() {
+            return true;
+        }
+    }
+
     /**
      * An unpacked release.
      *

@@ -20,6 +20,12 @@ public final class Layout {
     /** The environment variables for the proxy. The URL may contain a password. */
     public static final String PROXY = ETC + "/proxy.env";
 
+    /** The keys of the log, on masters. */
+    public static final String LOG_KEY = ETC + "/log.key";
+
+    /** The same as only systemd on that host can read them. */
+    public static final String SEALED_LOG_KEY = LOG_KEY + ".sealed";
+
     /** The data of the daemons. */
     public static final String LIB = "/var/lib/slipway";
 

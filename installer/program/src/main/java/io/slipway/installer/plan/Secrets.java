@@ -1,5 +1,6 @@
 package io.slipway.installer.plan;
 
+import io.slipway.backups.file.LogKeyring;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,19 @@ import java.util.Optional;
  * @param clusterId permanent
  * @param joinToken admits agents without TLS
  * @param tls for a cluster with TLS and a login; empty without
+ * @param logKeys none if the masters get none
  */
-public record Secrets(String clusterId, String joinToken, Optional<Tls> tls) {
+public record Secrets(String clusterId, String joinToken, Optional<Tls> tls, LogKeyring logKeys) {
+    /** Without keys of the log. */
+    public Secrets(String clusterId, String joinToken, Optional<Tls> tls) {
+        this(clusterId, joinToken, tls, LogKeyring.NONE);
+    }
+
+    /** A copy with keys of the log. */
+    public Secrets with(LogKeyring keys) {
+        return new Secrets(clusterId, joinToken, tls, keys);
+    }
+
     /**
      * The files for TLS and the login.
      *

@@ -9,11 +9,15 @@ final class Units {
 
     private static final int FIRST_FREE_PORT = 1024;
 
+    /** Not in master.conf, because the file only exists for the running unit. */
+    private static final String SEALED_KEY = "LoadCredentialEncrypted=log-key:" + Layout.SEALED_LOG_KEY
+            + "\nEnvironment=SLIPWAY_LOG_KEY_FILE=/run/credentials/" + Layout.unit("master") + "/log-key\n";
+
     /** A master only gets access to its own folder and the network. */
-    static String master(Node node, Ports ports, boolean dns, boolean proxied) {
+    static String master(Node node, Ports ports, boolean dns, boolean proxied, boolean sealedKey) {
         boolean privileged = dns || Math.min(ports.frontDoor(), ports.log()) < FIRST_FREE_PORT;
         String capabilities = privileged ? "CAP_NET_BIND_SERVICE" : "";
-        return head("master", node, proxied) + """
+        return head("master", node, proxied) + (sealedKey ? SEALED_KEY : "") + """
             User=slipway
             Group=slipway
             UMask=0077

@@ -21,6 +21,9 @@ public record Compatibility(int formatLevel, String version) {
     /** The last build of 0.1.0, which does not state its level. */
     public static final int FIRST_LEVEL = 1;
 
+    /** The first level at which the log can be encrypted. */
+    public static final int ENCRYPTION_LEVEL = 4;
+
     private static final int NETWORK_LEVEL = 3;
     private static final String VERSION = "(\\d{1,9}(?:\\.\\d{1,9})*)";
     private static final Pattern LIBRARY =

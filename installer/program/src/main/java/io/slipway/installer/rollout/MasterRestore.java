@@ -289,7 +289,8 @@ public final class MasterRestore {
                 .on(
                         List.of(leader),
                         (node, steps) -> steps.stream()
-                                .filter(step -> step.item().name().equals(Layout.settings("master")))
+                                .filter(step -> Set.of(Layout.settings("master"), Layout.unitFile("master"))
+                                        .contains(step.item().name()))
                                 .toList(),
                         plan,
                         "configured");

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** What precedes an upgrade or a rollback: the checks that the other release can take over, and the backup. */
 public final class ReleaseChange {
-    private static final String BACKUPS = "backups";
+    static final String BACKUPS = "backups";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 

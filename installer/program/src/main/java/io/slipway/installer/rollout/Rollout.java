@@ -44,6 +44,7 @@ public final class Rollout {
 
     private final Setting setting;
     private final StepRunner work;
+    private final MasterLogKeys logKeys;
     private final Map<String, String> numbers = new LinkedHashMap<>();
 
     /**
@@ -82,6 +83,7 @@ public final class Rollout {
     public Rollout(Setting setting) {
         this.setting = setting;
         this.work = new StepRunner(setting);
+        this.logKeys = new MasterLogKeys(setting, work);
     }
 
     /**
@@ -148,7 +150,7 @@ public final class Rollout {
 
     /** Plans the steps for these hosts. Hosts that cannot be checked are marked as failed. */
     public Map<Node, List<Step>> plan(List<Node> nodes) {
-        Secrets secrets = setting.secrets().apply(nodes);
+        Secrets secrets = setting.secrets().apply(nodes).with(logKeys.of(nodes));
         DesiredState desired = new DesiredState(
                 setting.inventory(),
                 withAllMasters(nodes),
@@ -265,7 +267,18 @@ public final class Rollout {
      * running cluster. Until then the hosts only get what their checks need: the release and certificates
      */
     public Summary deploy(Runnable begins) {
-        List<Node> nodes = nodes(setting.inventory().hosts());
+        Map<Node, List<Step>> plan = upToMasters(setting.inventory().hosts(), begins);
+        new AgentRestarts(setting, work, this::plan).run(plan);
+        return work.summary();
+    }
+
+    /** Deploys to the masters only, so that no agent restarts or has to be reached. */
+    public void deployMasters() {
+        upToMasters(setting.inventory().masters(), () -> {});
+    }
+
+    private Map<Node, List<Step>> upToMasters(List<HostSpec> hosts, Runnable begins) {
+        List<Node> nodes = nodes(hosts);
         work.throwIfMasterFailed("nothing was changed");
         Map<Node, List<Step>> plan = plan(nodes);
         work.throwIfMasterFailed("nothing was changed");
@@ -285,8 +298,7 @@ public final class Rollout {
         }
         work.throwIfMasterFailed("no daemon was changed");
         new MasterRestarts(setting, work, plan).run();
-        new AgentRestarts(setting, work, this::plan).run(plan);
-        return work.summary();
+        return plan;
     }
 
     private void check(Map<Node, List<Step>> plan) {

@@ -26,6 +26,9 @@ public final class StateFolder implements AutoCloseable {
     /** The file that tells whether this copy of the state is stale. It is no part of the state. */
     public static final String GENERATIONS = "generations";
 
+    /** The file with the masters of the last deployment; a new cluster has none. */
+    public static final String MASTERS = "masters";
+
     private static final String CLUSTER_ID = "cluster-id";
 
     private final Path folder;

@@ -208,6 +208,24 @@ public final class HostSteps {
         return level.isEmpty() ? 0 : Integer.parseInt(level);
     }
 
+    /** The lines of the master's files with keys of the log; empty if it has none. */
+    public String logKeys() {
+        return read("reading the keys of the log", "log_keys");
+    }
+
+    /** The folders with logs that replacements and restores have set aside. */
+    public List<String> earlierLogs() {
+        return read("looking for earlier logs", "earlier_logs").lines().toList();
+    }
+
+    private String read(String what, String function) {
+        Result result = host.run(scripts.plain(function), timeout);
+        if (!result.ok()) {
+            throw failed(what, result);
+        }
+        return result.out();
+    }
+
     /** Why a daemon has ended since it was started; empty while it runs. */
     public Optional<String> exit(String role) {
         Result result = host.run(scripts.plain("exit_of " + Layout.unit(role)), timeout);

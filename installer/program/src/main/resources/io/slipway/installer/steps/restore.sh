@@ -21,16 +21,23 @@ set_aside() { # TOKEN: the master must not start by itself with an empty home
   done
 }
 
+# The state in a scheduled backup is plain text. A master with a key gets it in memory, not on its disk.
+memory=$R/run/slipway-restore
+received() { if [ -n "$(log_keys)" ]; then echo "$memory/master.backup"; else echo "$home.backup"; fi; }
 receive_backup() { # <BACKUP
-  (umask 077; cat >"$home.backup")
+  (umask 077; mkdir -p "$memory" && cat >"$(received)")
 }
 
 restore_backup() { # TOKEN RELEASE JAVA_HOME OPTION...
   token=$1 program=$R$2/bin/slipway java=$3
   shift 3
-  JAVA_HOME=$java "$program" restore "$home.backup" --config "$R/etc/slipway/master.conf" "$@"
+  if grep -qs '^LoadCredentialEncrypted=' "$R/etc/systemd/system/slipway-master.service"; then
+    (umask 077; unseal /etc/slipway/log.key.sealed >"$memory/log.key") || { rm -rf "$memory"; return 1; }
+    export SLIPWAY_LOG_KEY_FILE="$memory/log.key"
+  fi
+  JAVA_HOME=$java "$program" restore "$(received)" --config "$R/etc/slipway/master.conf" "$@"
   status=$?
-  rm -f "$home.backup"
+  rm -rf "$home.backup" "$memory"
   [ $status = 0 ] && (umask 077; echo "$token" >"$home/restore-token") && sync "$home/restore-token"
 }
 

@@ -61,6 +61,31 @@ make_file() { # PATH OWNER MODE <BASE64
   (umask 077; base64 -d >"$fresh") && give "$fresh" "$2" && chmod "$3" "$fresh" && sync "$fresh" && mv -f "$fresh" "$R$1"
 }
 
+unseal() { systemd-creds decrypt --name=log-key "$R$1" -; }
+look_sealed() { # PATH
+  if [ -f "$R$1" ]; then echo "sealed $(unseal "$1" 2>/dev/null | digest)"; else echo absent; fi
+}
+make_sealed() { # PATH <BASE64
+  version=$(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')
+  if [ "${version:-0}" -lt 250 ] || ! command -v systemd-creds >/dev/null 2>&1; then
+    echo "'seal-log-key: true' needs systemd 250 or later with systemd-creds, and this host has systemd ${version:-of an unknown version};" \
+      "upgrade it, or remove that line from cluster.yaml" >&2
+    return 1
+  fi
+  fresh=$R$1.slipway-new
+  (umask 077; base64 -d | systemd-creds encrypt --name=log-key - "$fresh") && sync "$fresh" && mv -f "$fresh" "$R$1"
+}
+log_keys() { # prints the keys of the log that this host has
+  cat "$R/var/lib/slipway/master/log.key" "$R/etc/slipway/log.key" 2>/dev/null
+  [ ! -f "$R/etc/slipway/log.key.sealed" ] || unseal /etc/slipway/log.key.sealed 2>/dev/null
+  true
+}
+earlier_logs() { # prints the copies of the log that replacements and restores have set aside
+  for copy in "$R"/var/lib/slipway/master.replaced "$R"/var/lib/slipway/master/before-*; do
+    [ ! -d "$copy" ] || echo "${copy#"$R"}"
+  done
+}
+
 look_release() { # FOLDER
   if ! [ -f "$R$1/.archive" ]; then
     echo absent
@@ -413,7 +438,7 @@ remove_master() { # removes the master from a host that keeps its agent
   systemctl stop slipway-master.service 2>/dev/null
   rm -rf "$R/etc/systemd/system/slipway-master.service" "$R/etc/slipway/master.conf" "$R/etc/slipway/initial-admin" \
     "$R/etc/slipway/tls/master" "$R/var/lib/slipway/master" "$R/var/lib/slipway/master.replaced" \
-    "$R/var/lib/slipway-master-jdk" \
+    "$R/var/lib/slipway-master-jdk" "$R/etc/slipway/log.key" "$R/etc/slipway/log.key.sealed" \
     "$(started_of slipway-master.service)" "$(kept_of slipway-master.service)" || return 1
   systemctl daemon-reload
 }

@@ -53,6 +53,12 @@ final class ScriptedMaster implements Cluster {
     /** The keys that the bucket accepts. */
     List<String> validKeys = List.of(s3Key);
 
+    /** The format level of its log; 0 if it has none, like 0.1.0. */
+    int level;
+
+    /** The id of the key of its log; empty if that is not encrypted. */
+    String logKey = "";
+
     /** The id of its log. */
     String log = "first";
 
@@ -119,6 +125,8 @@ final class ScriptedMaster implements Cluster {
                         useKey(Json.parse(new String(request.body(), StandardCharsets.UTF_8))
                                 .get("s3Credentials")
                                 .text(s3Key));
+                    case "/system/v1/format" -> HttpResponse.json(level == 0 ? 404 : 200, "{\"level\": " + level + "}");
+                    case "/system/v1/encryption" -> HttpResponse.json(200, logKey.isEmpty() ? "{}" : "{\"key\": \"" + logKey + "\"}");
                     case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
                     case "/slipway/v1/volumes" ->

@@ -10,6 +10,7 @@ import java.util.Optional;
 public final class Masters {
     private static final String PATH = "/system/v1/masters";
     private static final String FORMAT = "/system/v1/format";
+    private static final String ENCRYPTION = "/system/v1/encryption";
 
     private final ApiClient api;
 
@@ -81,5 +82,20 @@ public final class Masters {
      */
     public LogFormat finalizeUpgrade() {
         return LogFormat.of(api.send("POST", FORMAT + "/finalize", Json.object()));
+    }
+
+    /** Whether the log is encrypted. Masters before 0.4.0 answer with 404 or 403. */
+    public LogEncryption encryption() {
+        return LogEncryption.of(api.get(ENCRYPTION));
+    }
+
+    /**
+     * Encrypts the log with the newest key of the masters. They drop their earlier files in the following seconds, as
+     * {@link #encryption} shows. Can be repeated.
+     *
+     * @throws ClientException if a master lacks the key or does not respond, or an upgrade is not finalized
+     */
+    public LogEncryption encrypt() {
+        return LogEncryption.of(api.send("POST", ENCRYPTION, Json.object()));
     }
 }

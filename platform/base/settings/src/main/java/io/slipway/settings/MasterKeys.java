@@ -93,6 +93,13 @@ public final class MasterKeys {
                     "Whether users must log in. By default, they must if `tls-folder` is set. Without a"
                             + " login, anyone who can reach the front door controls the cluster.")
             .optional();
+    public static final Setting<Optional<Path>> LOG_KEY_FILE = Setting.of(
+                    "log-key-file",
+                    "a file (mode 0600) from 'slipway master encrypt --add-key FILE'",
+                    Path::of,
+                    "The keys that encrypt the log, the same on all masters. If it is not set, `log.key` in the home is"
+                            + " used if it exists.")
+            .optional();
     public static final Setting<Optional<Path>> INITIAL_ADMIN = Setting.of(
                     "initial-admin-file",
                     "a file (mode 0600) with one line UID:HASH, the hash bcrypt's, as 'htpasswd -nB admin' prints it;"
@@ -205,6 +212,7 @@ public final class MasterKeys {
             CLUSTER_NAME,
             AUTH,
             INITIAL_ADMIN,
+            LOG_KEY_FILE,
             PING_INTERVAL,
             MAX_PINGS,
             REREGISTER_TIMEOUT,

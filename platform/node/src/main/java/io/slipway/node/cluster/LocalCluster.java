@@ -136,7 +136,8 @@ public final class LocalCluster implements Node {
                         MasterKeys.HISTORY_MEGABYTES,
                         Optional.of(DnsSettings.ofUp(settings.host(), TrainingRun.ACTIVE)),
                         TrainingRun.ACTIVE ? VipSettings.TRIAL : VipSettings.UP,
-                        new PagePorts(server, MasterKeys.FIRST_PAGE_PORT)),
+                        new PagePorts(server, MasterKeys.FIRST_PAGE_PORT),
+                        Optional.empty()),
                 home,
                 onFailure);
         LocalUpgrade.complete(controlPlane.log(), settings.home());

@@ -2,12 +2,13 @@ package io.slipway.node.command;
 
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupFile;
-import io.slipway.backups.file.BackupKey;
+import io.slipway.backups.file.GivenKey;
 import io.slipway.backups.file.OpenedBackup;
 import io.slipway.node.master.PendingRestore;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.HomeOwnership;
 import io.slipway.node.process.NodeException;
+import io.slipway.node.settings.LogKeyFile;
 import io.slipway.node.settings.MasterSettings;
 import io.slipway.node.settings.MembershipSettings;
 import io.slipway.replication.LogException;
@@ -16,6 +17,7 @@ import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Source;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
+import io.slipway.settings.MasterKeys;
 import io.slipway.settings.Role;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,7 +73,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "File written by 'slipway backup'.")
     private Path file = Path.of("");
 
-    @Option(names = "--key-file", paramLabel = "FILE", description = "Key of an encrypted backup.")
+    @Option(names = "--key-file", paramLabel = "FILE", description = "Key of a scheduled backup; for another one of an encrypted log, the log-key-file.")
     private @Nullable Path keyFile;
 
     @Option(
@@ -121,11 +123,11 @@ final class RestoreCommand implements Callable<Integer> {
         try {
             if (target.config == null) {
                 Path home = Objects.requireNonNull(target.home).toAbsolutePath().normalize();
-                restore(home, Optional.empty(), MembershipSettings.single(), line.getOut());
+                restore(home, Optional.empty(), MembershipSettings.single(), Optional.empty(), line.getOut());
             } else {
                 MasterSettings settings = MasterSettings.of(Role.MASTER.read(
                         List.of(Source.file(target.config), Source.environment(environment, Role.MASTER.settings()))));
-                restore(settings.home(), Optional.of(target.config), settings.membership(), line.getOut());
+                restore(settings.home(), Optional.of(target.config), settings.membership(), settings.values().get(MasterKeys.LOG_KEY_FILE), line.getOut());
             }
             return 0;
         } catch (ConfigException e) {
@@ -142,13 +144,16 @@ final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void restore(Path folder, Optional<Path> config, MembershipSettings members, PrintWriter out) {
-        OpenedBackup backup = BackupFile.open(file, Optional.ofNullable(keyFile).map(BackupKey::read));
+    private void restore(Path folder, Optional<Path> config, MembershipSettings members, Optional<Path> logKeyFile, PrintWriter out) {
+        GivenKey given = GivenKey.of(Optional.ofNullable(keyFile), file);
+        OpenedBackup backup = BackupFile.open(file, given.backup());
+        RestoredKeys keys = RestoredKeys.of(LogKeyFile.of(logKeyFile, folder), given.log(), backup, file);
         HomeOwnership ownership = HomeOwnership.of(folder, config);
         boolean success = false;
         try (Home home = Home.open(folder)) {
             MembershipSettings alone = members.restored();
-            long index = RaftLog.restore(file, backup.state(), alone.log(home.resolve("log")));
+            keys.save(ownership.user());
+            long index = RaftLog.restore(file, backup.state(), alone.log(home.resolve("log")).withCipher(keys.cipher()));
             WholeFile.replace(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
             Duration patience = config.isEmpty() ? OWN_AGENTS : agents.isEmpty() ? ANY_AGENTS : NAMED_AGENTS;
             new PendingRestore(Clock.system().now(), agents, patience.toSeconds(), runMissedJobs, Optional.of((long)
@@ -160,6 +165,7 @@ final class RestoreCommand implements Callable<Integer> {
             out.println(backup.time()
                             .map(time -> "The backup is from " + time + ". ")
                             .orElse("") + "Later changes are undone: removed users and revoked tokens work again.");
+            keys.note().ifPresent(out::println);
             if (backup.time().isPresent()) {
                 out.println("If the S3 key of the backups has changed since, set it before you recover volumes:"
                         + " slipway backup schedule --s3-credentials-file FILE");
@@ -178,6 +184,9 @@ final class RestoreCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new NodeException("cannot write to the home folder " + folder + ": " + Home.describe(e), e);
         } finally {
+            if (!success) {
+                keys.discard();
+            }
             ownership.restore(success);
         }
     }

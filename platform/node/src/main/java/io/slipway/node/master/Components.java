@@ -50,6 +50,7 @@ import io.slipway.master.health.MastersHealth;
 import io.slipway.master.http.AgentSessions;
 import io.slipway.master.http.MasterHttp;
 import io.slipway.master.view.AgentVersions;
+import io.slipway.membership.EncryptionApi;
 import io.slipway.membership.FormatApi;
 import io.slipway.membership.LogMembership;
 import io.slipway.membership.MastersApi;
@@ -147,6 +148,9 @@ public final class Components {
                             context.shared().enforcement(),
                             context.shared().auth().isOn())),
             Wiring.serving(FormatApi.COMPONENT, Components::format),
+            Wiring.serving(
+                    EncryptionApi.COMPONENT,
+                    context -> new EncryptionApi(context.base().raft())),
             Wiring.running(JoinApi.COMPONENT, Components::join),
             Wiring.serving(DiagnosticsApi.COMPONENT, Components::diagnostics).withoutPrefix(),
             Wiring.serving(HealthApi.COMPONENT, Components::health).withoutPrefix(),
@@ -252,7 +256,7 @@ public final class Components {
                         new ScheduledBackups.Cluster(
                                 name,
                                 base.config().master().hostname(),
-                                base.raft()::backup,
+                                base.raft()::decryptedBackup,
                                 base.leadership()::recordBackup,
                                 Optional.of(context.shared().epochs())));
     }

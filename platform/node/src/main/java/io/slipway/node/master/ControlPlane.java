@@ -44,6 +44,7 @@ import io.slipway.services.http.ServicePaths;
 import io.slipway.topology.NodeNetwork;
 import io.slipway.topology.names.NodeDns;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +81,7 @@ public final class ControlPlane {
      * @param limits when requests and changes are refused
      * @param prometheusUrl answers the queries of users
      * @param dns empty if DNS is switched off
+     * @param logKeyFile empty for the default
      */
     public record Config(
             MasterConfig master,
@@ -95,7 +97,8 @@ public final class ControlPlane {
             int historyMegabytes,
             Optional<DnsConfig> dns,
             VipSettings vips,
-            PagePorts pagePorts) {
+            PagePorts pagePorts,
+            Optional<Path> logKeyFile) {
         SchedulerConfig scheduler() {
             return SchedulerConfig.of(master.hostname(), this::publicUrl)
                     .withPlacement(placement)

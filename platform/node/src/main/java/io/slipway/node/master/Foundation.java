@@ -11,6 +11,7 @@ import io.slipway.membership.MembershipEvents;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.node.settings.LogKeyFile;
 import io.slipway.node.settings.MembershipSettings;
 import io.slipway.replication.MeasuredLog;
 import io.slipway.replication.ReplicatedLog;
@@ -49,8 +50,10 @@ record Foundation(
             Home home,
             BooleanSupplier schedules,
             Consumer<String> onFailure) {
-        RaftLog raft =
-                new RaftLog(config.membership().log(home).withTls(config.tls().map(ControlPlane.Tls::log)));
+        RaftLog raft = new RaftLog(config.membership()
+                .log(home)
+                .withTls(config.tls().map(ControlPlane.Tls::log))
+                .withCipher(LogKeyFile.of(config.logKeyFile(), home.resolve("")).open()));
         ReplicatedLog log = new MeasuredLog(raft, process.metrics(), process.clock());
         ComponentContext shared = process.component("node");
         raft.keepFormatLevel(shared.loop());

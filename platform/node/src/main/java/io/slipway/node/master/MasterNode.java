@@ -100,7 +100,8 @@ public final class MasterNode implements Node {
                         settings.values().get(MasterKeys.HISTORY),
                         DnsSettings.of(settings.values(), listen),
                         VipSettings.ofMaster(settings.values(), listen),
-                        new PagePorts(server, settings.values().get(MasterKeys.PAGE_PORT))),
+                        new PagePorts(server, settings.values().get(MasterKeys.PAGE_PORT)),
+                        settings.values().get(MasterKeys.LOG_KEY_FILE)),
                 home,
                 reason -> onFailure.accept(Daemon.Failure.broken(reason)));
         controlPlane.open(

@@ -94,7 +94,8 @@ public final class PolicyCluster implements Node {
                 MasterKeys.HISTORY_MEGABYTES,
                 Optional.empty(),
                 VipSettings.UP,
-                new PagePorts(server, MasterKeys.FIRST_PAGE_PORT));
+                new PagePorts(server, MasterKeys.FIRST_PAGE_PORT),
+                Optional.empty());
         ControlPlane master = ControlPlane.start(process, config, home, failure -> {});
         HttpHandler exec = request -> CompletableFuture.completedFuture(HttpResponse.json(201, "{\"exitCode\":0}"));
         master.open(door, id -> CompletableFuture.completedFuture(Optional.of(exec)));

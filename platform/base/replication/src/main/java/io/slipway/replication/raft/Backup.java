@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The states of all components at one log entry, as one file. Format, big-endian: {@code SLWPBKUP}, format (4 bytes,
- * 1), cluster (2 bytes + UTF-8), index (8), the length of the snapshot (4), the snapshot, and the SHA-256 of everything
- * before.
+ * 1), cluster (2 bytes + UTF-8), index (8), the length of the snapshot (4), the snapshot, the id of the log's key
+ * (2 bytes + UTF-8) if it has one, and the SHA-256 of everything before. The snapshot is encrypted with that key,
+ * unless the caller encrypts the whole file.
  *
  * @param cluster the cluster of the backup
  * @param index the last entry in the backup
@@ -32,7 +34,7 @@ record Backup(String cluster, long index, Snapshot snapshot) {
     private static final int DIGEST_BYTES = 32;
 
     /** Combines the latest snapshot with the entries after it. */
-    static Backup of(String cluster, Replay replay) {
+    static Backup of(String cluster, Replay replay, String key) {
         Map<String, Snapshot.State> states = new TreeMap<>(replay.snapshot().states());
         for (Replay.Counted counted : replay.entries()) {
             for (Entry.Append append : counted.entry().appends()) {
@@ -47,19 +49,31 @@ record Backup(String cluster, long index, Snapshot snapshot) {
         }
         // in a log that is restored from this backup, these states are the first entry
         states.replaceAll((name, state) -> new Snapshot.State(0, state.bytes(), state.records()));
-        return new Backup(cluster, replay.upTo(), Snapshot.of(states, new Position(0, 0, 0, 0)));
+        return new Backup(cluster, replay.upTo(), Snapshot.of(states, new Position(0, 0, 0, 0)).withKey(key));
     }
 
-    byte[] encode() {
+    /** Its states for a new log: with the newest key, if there is one and their format level allows it. */
+    Snapshot restored(LogCipher cipher) {
+        List<String> keys = cipher.keys();
+        boolean encrypts = !keys.isEmpty() && StoredLevel.of(snapshot) >= KeyChange.LEVEL;
+        return snapshot.withKey(encrypts ? keys.get(keys.size() - 1) : StoredKeys.PLAIN);
+    }
+
+    /** @param cipher empty to leave the states unencrypted */
+    byte[] encode(Optional<LogCipher> cipher) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            byte[] states = snapshot.encode();
+            byte[] states = cipher.map(snapshot::encode)
+                    .orElseGet(() -> snapshot.withKey(StoredKeys.PLAIN).encode(LogCipher.NONE));
             out.writeLong(MAGIC);
             out.writeInt(FORMAT);
             out.writeUTF(cluster);
             out.writeLong(index);
             out.writeInt(states.length);
             out.write(states);
+            if (!snapshot.key().equals(StoredKeys.PLAIN)) {
+                out.writeUTF(snapshot.key());
+            }
             out.write(digest(bytes.toByteArray(), bytes.size()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -68,18 +82,18 @@ record Backup(String cluster, long index, Snapshot snapshot) {
     }
 
     /** @throws LogException if the file is damaged, is not a backup, or has a newer format */
-    static Backup read(Path file) {
+    static Backup read(Path file, LogCipher cipher) {
         byte[] bytes;
         try {
             bytes = Files.readAllBytes(file);
         } catch (IOException e) {
             throw new LogException("cannot read the backup " + file + ": " + e, e);
         }
-        return decode(bytes, file);
+        return decode(bytes, file, cipher);
     }
 
     /** @param file where the bytes come from, for messages */
-    static Backup decode(byte[] bytes, Path file) {
+    static Backup decode(byte[] bytes, Path file, LogCipher cipher) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             if (in.readLong() != MAGIC) {
                 throw new LogException(
@@ -100,7 +114,7 @@ record Backup(String cluster, long index, Snapshot snapshot) {
             }
             String cluster = in.readUTF();
             long index = in.readLong();
-            return new Backup(cluster, index, Snapshot.decode(in.readNBytes(in.readInt()), file));
+            return new Backup(cluster, index, Snapshot.decode(in.readNBytes(in.readInt()), file, cipher));
         } catch (IOException e) {
             throw damaged(file, "it is truncated");
         }

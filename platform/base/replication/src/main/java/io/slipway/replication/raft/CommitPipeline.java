@@ -63,6 +63,14 @@ final class CommitPipeline {
     /** Null from when components get an earlier state until somebody finds that they have got the rest. */
     private volatile @Nullable CompletableFuture<Boolean> caughtUp;
 
+    /** The key of the last committed entry that has one: the log stays with it until a leader changes it. */
+    private volatile String key = StoredKeys.PLAIN;
+
+    /** The key and the least size of this leader's next entry. */
+    private String writeKey = StoredKeys.PLAIN;
+
+    private int paddedBytes;
+    private volatile LogCipher cipher = LogCipher.NONE;
     private Position applied = Position.START;
     private long term = -1;
     private boolean delivering = true;
@@ -106,9 +114,44 @@ final class CommitPipeline {
 
     /** Appends the latest level; completes when that is committed. */
     CompletableFuture<Void> raiseLevel() {
+        return appendLevel(StoredLevel.encode(FormatLevel.LATEST));
+    }
+
+    private CompletableFuture<Void> appendLevel(byte[] record) {
         synchronized (lock) {
-            return Objects.requireNonNull(channels.get(StoredLevel.NAME))
-                    .append(term, List.of(StoredLevel.encode(FormatLevel.LATEST)));
+            return Objects.requireNonNull(channels.get(StoredLevel.NAME)).append(term, List.of(record));
+        }
+    }
+
+    /** The id of the key of the log, or {@link StoredKeys#PLAIN}. */
+    String key() {
+        return key;
+    }
+
+    /** Encrypts with {@code newKey} from now on, and writes an entry of at least {@code bytes} without an effect. */
+    CompletableFuture<Void> fill(String newKey, int bytes) {
+        synchronized (lock) {
+            writeKey = newKey;
+            paddedBytes = bytes;
+            return appendLevel(StoredLevel.encode(formatLevel()));
+        }
+    }
+
+    /** Asks all members for a snapshot; completes when the request is committed. */
+    CompletableFuture<Void> requestSnapshots() {
+        return appendLevel(new byte[0]);
+    }
+
+    private void useKey(String found) {
+        if (!found.equals(StoredKeys.PLAIN)) {
+            key = found;
+        }
+    }
+
+    private void applyAppend(String channel, List<byte[]> records) {
+        applyLevel(channel, records);
+        if (channel.equals(StoredLevel.NAME) && records.get(0).length == 0) {
+            snapshots.request();
         }
     }
 
@@ -126,6 +169,7 @@ final class CommitPipeline {
         applyLevel(StoredLevel.NAME, state.records());
         refuseUnknown(snapshot.states().keySet());
         empty = snapshot.states().isEmpty();
+        useKey(snapshot.key());
     }
 
     /**
@@ -136,6 +180,7 @@ final class CommitPipeline {
     void begin(LogFolder opened, Snapshot snapshot) {
         synchronized (lock) {
             folder = opened;
+            cipher = opened.cipher();
             admit(snapshot);
             applied = snapshot.base();
             snapshots.setLatest(snapshot);
@@ -223,6 +268,8 @@ final class CommitPipeline {
         while (true) {
             Entry entry;
             RatisMember to;
+            String with;
+            int padded;
             synchronized (lock) {
                 entry = term < 0 ? null : appends.next();
                 to = member;
@@ -230,9 +277,16 @@ final class CommitPipeline {
                     pumping = false;
                     return;
                 }
+                with = writeKey;
+                padded = paddedBytes;
+                paddedBytes = 0;
             }
             long madeIn = entry.stamp().term();
-            to.write(entry.encode(), failure -> notWritten(madeIn, failure));
+            try {
+                to.write(entry.encode(cipher, with, padded), failure -> notWritten(madeIn, failure));
+            } catch (RuntimeException e) {
+                fail(errors.of(e));
+            }
         }
     }
 
@@ -263,9 +317,7 @@ final class CommitPipeline {
                     return;
                 }
                 apply(bytes, proto.getTerm(), proto.getIndex());
-                if (delivering) { // else components may still have writes that were never committed
-                    snapshots.logged(bytes.remaining());
-                }
+                logged(bytes.remaining());
                 if (closing && appends.isEmpty()) {
                     ended.complete(null);
                 }
@@ -279,6 +331,13 @@ final class CommitPipeline {
         }
     }
 
+    /** See {@link Snapshots#logged}. Call it under the lock. */
+    void logged(long bytes) {
+        if (delivering && !failed) { // else components may still have writes that were never committed
+            snapshots.logged(bytes);
+        }
+    }
+
     /** Components have already applied what this process appended. */
     private void apply(ByteBuffer bytes, long foundInTerm, long index) {
         Entry.Stamp stamp = Entry.Stamp.decode(bytes);
@@ -289,10 +348,11 @@ final class CommitPipeline {
         }
         applied = applied.after(stamp, foundInTerm, index);
         empty = false;
+        useKey(Entry.keyOf(bytes));
         List<Appends.Unit> own = appends.committed(stamp);
         if (own == null) {
-            Entry entry = Entry.decode(bytes);
-            entry.appends().forEach(append -> applyLevel(append.channel(), append.records()));
+            Entry entry = Entry.decode(bytes, cipher);
+            entry.appends().forEach(append -> applyAppend(append.channel(), append.records()));
             if (delivering && !closing) {
                 deliver(entry, index);
             }
@@ -300,7 +360,7 @@ final class CommitPipeline {
         }
         Map<Channel, List<Appends.Unit>> byChannel = new LinkedHashMap<>();
         for (Appends.Unit unit : own) {
-            applyLevel(unit.channel.name(), unit.records);
+            applyAppend(unit.channel.name(), unit.records);
             byChannel.computeIfAbsent(unit.channel, unused -> new ArrayList<>()).add(unit);
             snapshots.committed(unit, applied);
         }
@@ -375,8 +435,10 @@ final class CommitPipeline {
             }
             term = newTerm;
             appends.begin(newTerm);
+            writeKey = key;
             StoredLevel stored = level;
             if (stored != null && empty) {
+                cipher.keys().forEach(newer -> writeKey = newer);
                 stored.founding(true);
                 var unused = raiseLevel();
             }

@@ -1,5 +1,11 @@
 package io.slipway.replication.raft;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,11 +24,16 @@ import java.util.List;
  *   records  4 bytes   their number, then each: 4 bytes length, the bytes
  * </pre>
  *
+ * <p>An encrypted entry has format 2, term and sequence, the id of its key (1 byte + ASCII), and then the ciphertext of
+ * the entry in format 1, which may be padded with zeros.
+ *
  * <p>Term and sequence identify entries to ignore: those that reached the log in another term than the one they were
  * written for, and those whose predecessor did not reach the log. All readers ignore the same entries.
  */
 record Entry(Stamp stamp, List<Append> appends) {
     private static final byte FORMAT = 1;
+    private static final byte ENCRYPTED = 2;
+    private static final int STAMP_BYTES = 1 + 2 * Long.BYTES;
 
     /** Identifies an entry: the term in which its process leads, and its number in that term, from 1. */
     record Stamp(long term, long sequence) {
@@ -41,9 +52,9 @@ record Entry(Stamp stamp, List<Append> appends) {
 
         private static Stamp read(ByteBuffer in) {
             byte format = in.get();
-            if (format != FORMAT) {
+            if (format != FORMAT && format != ENCRYPTED) {
                 throw new IllegalArgumentException(
-                        "a log entry has format " + format + "; this version reads " + FORMAT);
+                        "a log entry has format " + format + "; this version reads up to " + ENCRYPTED);
             }
             return new Stamp(in.getLong(), in.getLong());
         }
@@ -76,8 +87,66 @@ record Entry(Stamp stamp, List<Append> appends) {
         return out.array();
     }
 
+    /** Encodes it with a key, or {@link StoredKeys#PLAIN}; if encrypted, it has at least {@code paddedBytes}. */
+    byte[] encode(LogCipher cipher, String key, int paddedBytes) {
+        byte[] plain = encode();
+        if (key.equals(StoredKeys.PLAIN)) {
+            return plain;
+        }
+        byte[] header = header(stamp, key);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(header);
+        try (OutputStream out = cipher.encrypting(key, header, bytes)) {
+            out.write(plain);
+            out.write(new byte[Math.max(0, paddedBytes - plain.length)]);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot encrypt a log entry", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static byte[] header(Stamp stamp, String key) {
+        return ByteBuffer.allocate(STAMP_BYTES + 1 + key.length())
+                .put(ENCRYPTED)
+                .putLong(stamp.term)
+                .putLong(stamp.sequence)
+                .put((byte) key.length())
+                .put(key.getBytes(StandardCharsets.US_ASCII))
+                .array();
+    }
+
+    /** The id of the key of an encoded entry, or {@link StoredKeys#PLAIN}. */
+    static String keyOf(ByteBuffer bytes) {
+        ByteBuffer in = bytes.duplicate();
+        try {
+            boolean encrypted = take(in, STAMP_BYTES)[0] == ENCRYPTED;
+            return encrypted ? new String(take(in, in.get()), StandardCharsets.US_ASCII) : StoredKeys.PLAIN;
+        } catch (BufferUnderflowException e) {
+            throw unreadable(bytes, e);
+        }
+    }
+
     /**
-     * Decodes a whole entry.
+     * Decodes an entry that may be encrypted.
+     *
+     * @throws MissingKeyException if the cipher lacks its key
+     */
+    static Entry decode(ByteBuffer bytes, LogCipher cipher) {
+        String key = keyOf(bytes);
+        if (key.equals(StoredKeys.PLAIN)) {
+            return decode(bytes);
+        }
+        ByteBuffer in = bytes.duplicate();
+        byte[] header = take(in, STAMP_BYTES + 1 + key.length());
+        try (InputStream plain = cipher.decrypting(key, header, new ByteArrayInputStream(take(in, in.remaining())))) {
+            return decode(ByteBuffer.wrap(plain.readAllBytes()));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a log entry was changed after it was encrypted: " + e);
+        }
+    }
+
+    /**
+     * Decodes a whole entry that is not encrypted.
      *
      * @throws IllegalArgumentException if the bytes are no entry of a format that this version reads
      */

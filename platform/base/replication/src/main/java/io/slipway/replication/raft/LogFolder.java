@@ -64,9 +64,12 @@ final class LogFolder implements AutoCloseable {
     private final FileLock lock;
     private final FlushMark flushed;
     private final boolean fresh;
+    private final LogCipher cipher;
     private int level = FormatLevel.FIRST;
 
-    private LogFolder(Path folder, FileChannel lockFile, FileLock lock, FlushMark flushed, boolean fresh) {
+    private LogFolder(
+            Path folder, FileChannel lockFile, FileLock lock, FlushMark flushed, boolean fresh, LogCipher cipher) {
+        this.cipher = cipher;
         this.folder = folder;
         this.lockFile = lockFile;
         this.lock = lock;
@@ -90,6 +93,10 @@ final class LogFolder implements AutoCloseable {
             FileLock lock = lock(folder, channel);
             try {
                 refuseOthers(config);
+                List<String> missing = new StoredKeys(config).missingIn(config.cipher().keys());
+                if (!missing.isEmpty()) {
+                    throw new MissingKeyException(String.join(" and ", missing), config.cipher());
+                }
                 boolean fresh = prepare(folder);
                 keepToItsOwner(folder);
                 WholeFile.replace(folder.resolve(CLUSTER), identity(config));
@@ -97,7 +104,8 @@ final class LogFolder implements AutoCloseable {
                     WholeFile.replace(folder.resolve(ID), Ids.secure().hex(ID_BYTES));
                 }
                 clearExchange(folder);
-                return new LogFolder(folder, channel, lock, FlushMark.open(folder.resolve(FLUSHED)), fresh);
+                FlushMark flushed = FlushMark.open(folder.resolve(FLUSHED));
+                return new LogFolder(folder, channel, lock, flushed, fresh, config.cipher());
             } catch (IOException | RuntimeException e) {
                 channel.close();
                 throw e;
@@ -230,6 +238,10 @@ final class LogFolder implements AutoCloseable {
         return false;
     }
 
+    LogCipher cipher() {
+        return cipher;
+    }
+
     /** Whether nothing was ever acknowledged here. */
     boolean isFresh() {
         return fresh;
@@ -338,7 +350,7 @@ final class LogFolder implements AutoCloseable {
         if (latestFirst.isEmpty()) {
             throw new LogException("a snapshot was received, but " + incoming() + " has none", null);
         }
-        Snapshot received = Snapshot.read(latestFirst.get(0));
+        Snapshot received = Snapshot.read(latestFirst.get(0), cipher);
         writeSnapshot(received);
         return received;
     }
@@ -389,7 +401,7 @@ final class LogFolder implements AutoCloseable {
                 throw new LogException("the log in " + folder + " cannot be read: " + e, e);
             }
             try {
-                return latest.map(Snapshot::read).orElse(Snapshot.NONE);
+                return latest.map(file -> Snapshot.read(file, cipher)).orElse(Snapshot.NONE);
             } catch (LogException e) {
                 if (Files.exists(latest.orElseThrow())) {
                     throw e;
@@ -406,7 +418,7 @@ final class LogFolder implements AutoCloseable {
      */
     long writeSnapshot(Snapshot snapshot) throws IOException {
         Path file = folder.resolve(SNAPSHOT + snapshot.base().index());
-        long bytes = WholeFile.replace(file, null, snapshot::write);
+        long bytes = WholeFile.replace(file, null, out -> snapshot.write(out, cipher));
         List<Path> older;
         try (Stream<Path> files = Files.list(folder)) {
             older = files.filter(LogFolder::isSnapshot)
@@ -416,10 +428,27 @@ final class LogFolder implements AutoCloseable {
         for (Path other : older) {
             Files.deleteIfExists(other);
         }
+        if (!snapshot.key().equals(StoredKeys.PLAIN)) {
+            deleteExchanged(outgoing(), snapshot);
+            deleteExchanged(incoming(), snapshot);
+        }
         return bytes;
     }
 
-    private static boolean isSnapshot(Path file) {
+    /** Snapshots that were sent or received stay until the next one is, also those from before the key. */
+    private static void deleteExchanged(Path exchange, Snapshot latest) {
+        try (Stream<Path> files = Files.walk(exchange)) {
+            for (Path file : files.filter(LogFolder::isSnapshot).filter(Files::isRegularFile).toList()) {
+                if (index(file) <= latest.base().index() && !Snapshot.keyOf(file).equals(latest.key())) {
+                    Files.delete(file);
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("{} is missing, or Ratis changes it now; StoredKeys reports what is left", exchange, e);
+        }
+    }
+
+    static boolean isSnapshot(Path file) {
         return file.getFileName().toString().matches(SNAPSHOT + "\\d{1,18}");
     }
 

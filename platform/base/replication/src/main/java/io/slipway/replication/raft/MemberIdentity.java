@@ -8,6 +8,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * The identity and state of a member, which members exchange before they take part. Format, big-endian: format (1 byte,
  * 1), cluster, member, folder, stage and founders (2 bytes + UTF-8 each), then the number of folders (4 bytes) and each
  * as member and folder, then the latest level (4 bytes), the build and the front door (2 bytes + UTF-8 each), which
- * 0.1.0 neither sends nor reads.
+ * 0.1.0 neither sends nor reads, and since 0.4.0 the key of all its files and its keys, separated by spaces (the same).
  *
  * @param cluster its cluster
  * @param member its id
@@ -27,6 +28,7 @@ import java.util.TreeMap;
  * @param latestLevel the highest format level that its version reads
  * @param build what it runs
  * @param door the URL at which it serves clients; empty if it is not known
+ * @param keys what it can decrypt, and what its files are encrypted with
  */
 record MemberIdentity(
         String cluster,
@@ -37,7 +39,8 @@ record MemberIdentity(
         Map<String, String> folders,
         int latestLevel,
         Build build,
-        String door) {
+        String door,
+        StoredKeys.Report keys) {
     private static final int FORMAT = 1;
 
     /** The only release that does not send its build. */
@@ -60,11 +63,11 @@ record MemberIdentity(
     /** A member that runs this version. */
     MemberIdentity(
             String cluster, String member, String folder, Stage stage, String founders, Map<String, String> folders) {
-        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST, Build.own(), "");
+        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST, Build.own(), "", StoredKeys.Report.NONE);
     }
 
-    MemberIdentity withDoor(String url) {
-        return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, url);
+    MemberIdentity with(String url, StoredKeys.Report stored) {
+        return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, url, stored);
     }
 
     byte[] encode() {
@@ -84,6 +87,8 @@ record MemberIdentity(
             out.writeInt(latestLevel);
             out.writeUTF(build.text());
             out.writeUTF(door);
+            out.writeUTF(keys.onlyKey());
+            out.writeUTF(String.join(" ", keys.available()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -109,7 +114,10 @@ record MemberIdentity(
             int latestLevel = in.available() > 0 ? in.readInt() : FormatLevel.FIRST;
             Build build = in.available() > 0 ? Build.parse(in.readUTF()) : UNREPORTED;
             String door = in.available() > 0 ? in.readUTF() : "";
-            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, door);
+            StoredKeys.Report keys = in.available() > 0
+                    ? new StoredKeys.Report(in.readUTF(), List.of(in.readUTF().split(" ")))
+                    : StoredKeys.Report.NONE;
+            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, door, keys);
         } catch (IOException e) {
             throw new IllegalArgumentException("a truncated member identity", e);
         }

@@ -4,6 +4,7 @@ import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Problems;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.net.URI;
@@ -281,6 +282,19 @@ final class Membership {
         });
     }
 
+    CompletableFuture<Void> encrypt() {
+        return change("encrypt the log", members -> {
+            new KeyChange(config, pipeline, members, identity.get()).run();
+            return members;
+        });
+    }
+
+    CompletableFuture<EncryptionStatus> encryption() {
+        return CompletableFuture.supplyAsync(
+                () -> new KeyChange(config, pipeline, peers().stream().map(this::member).toList(), identity.get()).status(),
+                Blocking.THREADS);
+    }
+
     private void checkLevel(Problems problems, RaftLogConfig.Member member, int needed) {
         String who = "master '" + member.id() + "' at " + member.address();
         try (IdentityService.Client line = new IdentityService.Client(member, config.tls())) {
@@ -325,6 +339,13 @@ final class Membership {
                     who + "runs a version that reads up to format level " + found.latestLevel()
                             + ", but the log has level " + pipeline.formatLevel()
                             + ". Nothing was changed; upgrade it, then try again",
+                    null);
+        }
+        List<String> missing = new StoredKeys(config).missingIn(found.keys().available());
+        if (!missing.isEmpty()) {
+            throw new LogException(
+                    who + "lacks the key " + String.join(" and ", missing) + " of the log. Nothing was changed; give it"
+                            + " the same log-key-file as the other masters, then try again",
                     null);
         }
         if (found.stage() == MemberIdentity.Stage.FOUNDING) {

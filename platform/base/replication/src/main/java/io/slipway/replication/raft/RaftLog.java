@@ -45,6 +45,7 @@ public final class RaftLog implements ReplicatedLog {
 
     private final RaftLogConfig config;
     private final LogErrors errors;
+    private final StoredKeys storedKeys;
     private final CommitPipeline pipeline;
     private final MembershipWatcher membershipWatcher;
     private final FastFailover failover;
@@ -62,6 +63,7 @@ public final class RaftLog implements ReplicatedLog {
     public RaftLog(RaftLogConfig config) {
         this.config = config;
         this.errors = new LogErrors(config.folder());
+        this.storedKeys = new StoredKeys(config);
         this.pipeline = new CommitPipeline(errors, config.snapshotAfterBytes(), !config.isNetworked());
         this.membershipWatcher = new MembershipWatcher(config.own());
         this.failover = new FastFailover(config, new KnownMembers());
@@ -145,6 +147,27 @@ public final class RaftLog implements ReplicatedLog {
      */
     public CompletableFuture<Void> raiseFormatLevel() {
         return membership().raiseLevel();
+    }
+
+    /** The id of the key of the log, as far as this member knows; empty if it is not encrypted. Does not block. */
+    public Optional<String> encryptionKey() {
+        return Optional.of(pipeline.key()).filter(key -> !key.equals(StoredKeys.PLAIN));
+    }
+
+    /** Asks the members of an encrypted log what they store; waits up to 5 s for each that does not answer. */
+    public CompletableFuture<EncryptionStatus> encryption() {
+        return membership().encryption();
+    }
+
+    /**
+     * Encrypts the log with the newest key of this member, while it is in use. Needs {@link #keepFormatLevel}.
+     *
+     * @return completes when the members were told to drop their earlier files; {@link #encryption} shows when they
+     *     have. Fails as {@link #raiseFormatLevel}, also if a member lacks the key, and with {@link
+     *     io.slipway.replication.FormatLevelException} before level 4
+     */
+    public CompletableFuture<Void> encrypt() {
+        return membership().encrypt();
     }
 
     /**
@@ -248,7 +271,7 @@ public final class RaftLog implements ReplicatedLog {
                         known != null && known.hasBegun() ? MemberIdentity.Stage.BEGUN : waits,
                         config.joining() ? "" : Bootstrap.list(config),
                         opened.founders())
-                .withDoor(door);
+                .with(door, storedKeys.report(pipeline.key()));
     }
 
     /** This member waits, and is about to be added. */
@@ -358,31 +381,40 @@ public final class RaftLog implements ReplicatedLog {
 
     /**
      * The states of all components at one log entry, as a file for {@link #restore}. Works on every member; the backup
-     * of a follower may lack the latest acknowledged writes.
+     * of a follower may lack the latest acknowledged writes. It is encrypted like the log.
      *
      * @return completes with the content of the file
      */
     public CompletableFuture<byte[]> backup() {
+        return backup(Optional.of(config.cipher()));
+    }
+
+    private CompletableFuture<byte[]> backup(Optional<LogCipher> cipher) {
         return CompletableFuture.supplyAsync(
-                () -> Backup.of(config.cluster(), pipeline.replay()).encode(), admin);
+                () -> Backup.of(config.cluster(), pipeline.replay(), pipeline.key()).encode(cipher), admin);
+    }
+
+    /** The same without the key of the log, for a caller that encrypts it in another way before it is stored. */
+    public CompletableFuture<byte[]> decryptedBackup() {
+        return backup(Optional.empty());
     }
 
     /**
      * Creates a log from a backup in an empty folder, and does not start it. The cluster can have another name than in
      * the backup. Restore one member only, start it alone, and add the others to it.
      *
-     * @param config the only founder
+     * @param config the only founder; the new log is encrypted with its newest key, from format level 4 on
      * @return the index of the last entry in the backup
      * @throws LogException if the file is damaged or no backup, or the folder is not empty; nothing is changed then
      * @throws io.slipway.runtime.config.ConfigException if {@code config} has more than one member
      */
     public static long restore(Path file, RaftLogConfig config) {
-        return restore(file, Backup::read, config);
+        return restore(file, name -> Backup.read(name, config.cipher()), config);
     }
 
     /** The same with the decrypted content of the file. */
     public static long restore(Path file, byte[] content, RaftLogConfig config) {
-        return restore(file, name -> Backup.decode(content, name), config);
+        return restore(file, name -> Backup.decode(content, name, config.cipher()), config);
     }
 
     private static long restore(Path file, Function<Path, Backup> reader, RaftLogConfig config) {
@@ -394,7 +426,7 @@ public final class RaftLog implements ReplicatedLog {
         Backup backup = reader.apply(file);
         LogFolder.refuseUnlessEmpty(config.folder());
         try (LogFolder folder = LogFolder.open(config)) {
-            folder.writeSnapshot(backup.snapshot());
+            folder.writeSnapshot(backup.restored(config.cipher()));
         } catch (IOException e) {
             throw new LogException(
                     "cannot restore the backup " + file + " into " + config.folder() + ": " + e

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param snapshotAfterBytes the log size after which a snapshot is taken; default 8 MiB
  * @param startTimeout the maximum duration of {@link RaftLog#start}; default 60 s
  * @param tls authenticates members; by default, everyone who can reach the port is accepted
+ * @param cipher has the keys of an encrypted log; a new log is encrypted if it has any
  */
 public record RaftLogConfig(
         Path folder,
@@ -30,7 +31,8 @@ public record RaftLogConfig(
         boolean joining,
         long snapshotAfterBytes,
         Duration startTimeout,
-        Optional<LogTls> tls) {
+        Optional<LogTls> tls,
+        LogCipher cipher) {
     /** The default name of the cluster. */
     public static final String DEFAULT_CLUSTER = "slipway";
 
@@ -104,7 +106,7 @@ public record RaftLogConfig(
             boolean joining,
             long snapshotAfterBytes,
             Duration startTimeout) {
-        this(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, Optional.empty());
+        this(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, Optional.empty(), LogCipher.NONE);
     }
 
     /** A single member without a port, with the defaults. */
@@ -124,12 +126,17 @@ public record RaftLogConfig(
 
     /** A copy with another snapshot size. */
     public RaftLogConfig withSnapshotAfterBytes(long bytes) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, bytes, startTimeout, tls);
+        return new RaftLogConfig(folder, cluster, self, members, joining, bytes, startTimeout, tls, cipher);
     }
 
     /** A copy with or without TLS. */
     public RaftLogConfig withTls(Optional<LogTls> spoken) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken);
+        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken, cipher);
+    }
+
+    /** A copy with keys. */
+    public RaftLogConfig withCipher(LogCipher keys) {
+        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, keys);
     }
 
     /** This member itself. */

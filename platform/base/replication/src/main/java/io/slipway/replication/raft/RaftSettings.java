@@ -15,14 +15,14 @@ final class RaftSettings {
     /** The largest entry: the largest append with what is packed around it. Ratis allocates a buffer of this size. */
     static final int MAX_ENTRY_BYTES = 4 * 1024 * 1024 + 256 * 1024;
 
-    private static final int SEGMENT_BYTES = 8 * 1024 * 1024;
+    static final int SEGMENT_BYTES = 8 * 1024 * 1024;
     private static final int MAX_MESSAGE_BYTES = MAX_ENTRY_BYTES + 2 * 1024 * 1024;
 
     /**
      * The number of entries kept before a snapshot, so that a member that is slightly behind does not need the
      * snapshot.
      */
-    private static final int KEPT_ENTRIES = 256;
+    static final int KEPT_ENTRIES = 256;
 
     /** A single member can start its election immediately, because no other can lead. */
     private static final TimeDuration SOLO_MIN = TimeDuration.valueOf(5, TimeUnit.MILLISECONDS);

@@ -97,6 +97,9 @@ final class RatisStateMachine extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.PAUSED);
         try {
             received = folder.adopt();
+        } catch (MissingKeyException e) {
+            pipeline.fail(e);
+            throw e;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot save the received snapshot", e);
         }

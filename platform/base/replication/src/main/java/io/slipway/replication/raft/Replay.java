@@ -30,7 +30,7 @@ record Replay(Snapshot snapshot, List<Counted> entries, long upTo) {
         Snapshot snapshot = folder.readSnapshot();
         while (true) {
             List<Counted> entries = new ArrayList<>();
-            if (read(snapshot, member, upTo, entries)) {
+            if (read(snapshot, member, folder.cipher(), upTo, entries)) {
                 return new Replay(
                         snapshot, entries, Math.max(upTo, snapshot.base().index()));
             }
@@ -42,7 +42,8 @@ record Replay(Snapshot snapshot, List<Counted> entries, long upTo) {
         }
     }
 
-    private static boolean read(Snapshot snapshot, RatisMember member, long upTo, List<Counted> into) {
+    private static boolean read(
+            Snapshot snapshot, RatisMember member, LogCipher cipher, long upTo, List<Counted> into) {
         Position at = snapshot.base();
         for (long index = at.index() + 1; index <= upTo; index++) {
             LogEntryProto proto = member.entry(index);
@@ -56,7 +57,7 @@ record Replay(Snapshot snapshot, List<Counted> entries, long upTo) {
             ByteBuffer bytes = proto.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
             Entry.Stamp stamp = Entry.Stamp.decode(bytes);
             if (at.admits(stamp, proto.getTerm())) {
-                into.add(new Counted(Entry.decode(bytes), index));
+                into.add(new Counted(Entry.decode(bytes, cipher), index));
                 at = at.after(stamp, proto.getTerm(), index);
             } else {
                 at = at.passing(proto.getTerm(), index);

@@ -33,12 +33,16 @@ final class Snapshots {
     private long bytesSince;
     private long lastSize;
 
+    /** Whether the leader has asked for a snapshot that has not begun yet. */
+    private boolean requested;
+
     /** A snapshot in progress. */
     static final class Attempt {
         private final Map<String, Given> given = new HashMap<>();
         private final Map<Appends.Unit, Ahead> ahead = new HashMap<>();
         private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
         private @Nullable Position base;
+        private boolean requested;
 
         private record Ahead(Channel channel, Supplier<byte[]> state) {}
 
@@ -76,9 +80,14 @@ final class Snapshots {
     /** Counts committed bytes, and starts a snapshot when the log has grown by the size of the last one. */
     void logged(long bytes) {
         bytesSince += bytes;
-        if (attempt == null && bytesSince >= Math.max(afterBytes, lastSize)) {
+        if (attempt == null && (requested || bytesSince >= Math.max(afterBytes, lastSize))) {
             begin();
         }
+    }
+
+    /** Makes the next call of {@link #logged} start a snapshot, after one that is in progress. */
+    void request() {
+        requested = true;
     }
 
     /** Starts a snapshot, unless one is in progress. */
@@ -89,6 +98,8 @@ final class Snapshots {
         }
         Attempt begun = new Attempt();
         attempt = begun;
+        begun.requested = requested;
+        requested = false;
         bytesSince = 0;
         pipeline.collect(begun);
         return begun.done;
@@ -137,6 +148,7 @@ final class Snapshots {
         Attempt present = attempt;
         attempt = null;
         if (present != null) {
+            requested |= present.requested;
             present.done.complete(null);
         }
     }
@@ -152,7 +164,7 @@ final class Snapshots {
         long size = 0;
         try {
             if (earliest.index() >= 0) {
-                Snapshot snapshot = of.encode(earliest, pipeline.formatLevel());
+                Snapshot snapshot = of.encode(earliest, pipeline.formatLevel()).withKey(pipeline.key());
                 size = where.writeSnapshot(snapshot);
                 stateMachine.snapshotWritten(earliest);
                 shortened.purge();
@@ -169,6 +181,9 @@ final class Snapshots {
                 lastSize = written;
                 if (of.equals(attempt)) {
                     attempt = null;
+                }
+                if (requested) {
+                    pipeline.logged(0);
                 }
             });
             of.done.complete(null);

@@ -12,6 +12,8 @@ import java.util.function.Supplier;
  * The {@link FormatLevel} of a log. It is stored like a component, whose records and state are the level in decimal
  * digits. The {@link CommitPipeline} applies them itself, so that the level is known before any component gets a later
  * entry or starts to lead. Changed under the pipeline's lock; read on any thread.
+ *
+ * <p>An empty record leaves the level, and asks each member for a snapshot: see {@link KeyChange}.
  */
 final class StoredLevel implements LogListener {
     static final String NAME = "format-level";
@@ -26,6 +28,16 @@ final class StoredLevel implements LogListener {
 
     static byte[] encode(int level) {
         return Integer.toString(level).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static int decode(byte[] record) {
+        return record.length == 0 ? FormatLevel.FIRST : Integer.parseInt(new String(record, StandardCharsets.UTF_8));
+    }
+
+    /** The level of a snapshot. */
+    static int of(Snapshot snapshot) {
+        Snapshot.State state = snapshot.of(NAME);
+        return state.records().stream().mapToInt(StoredLevel::decode).reduce(decode(state.bytes()), Math::max);
     }
 
     /** The level of new appends. */
@@ -44,8 +56,7 @@ final class StoredLevel implements LogListener {
 
     /** @throws LogException if this release does not read the committed level */
     void apply(byte[] record, LogFolder folder) {
-        int level =
-                record.length == 0 ? FormatLevel.FIRST : Integer.parseInt(new String(record, StandardCharsets.UTF_8));
+        int level = decode(record);
         if (level > FormatLevel.LATEST) {
             throw new LogException(
                     "the log has format level " + level + ", and this version reads up to level " + FormatLevel.LATEST

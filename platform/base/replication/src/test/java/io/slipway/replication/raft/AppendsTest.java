@@ -226,10 +226,10 @@ class AppendsTest {
     @Test
     void refusesEntriesOfAnotherFormat() {
         byte[] bytes = new Entry(new Entry.Stamp(1, 1), List.of()).encode();
-        bytes[0] = 2;
+        bytes[0] = 3;
 
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> Entry.decode(ByteBuffer.wrap(bytes)))
-                .hasMessageContaining("format 2");
+                .hasMessageContaining("format 3");
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> Entry.decode(ByteBuffer.wrap(new byte[] {1, 0, 0})))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -117,7 +117,7 @@ class RaftLogTest extends LogContract {
         RaftLog log = newLog();
         ListComponent a = started(log);
         a.append("before").join();
-        long before = Backup.decode(log.backup().join(), folder).index();
+        long before = Backup.decode(log.backup().join(), folder, LogCipher.NONE).index();
 
         CompletableFuture<Void> both = CompletableFuture.supplyAsync(
                         () -> {
@@ -129,7 +129,7 @@ class RaftLogTest extends LogContract {
                 .join();
         await(both::isDone);
 
-        assertThat(Backup.decode(log.backup().join(), folder).index()).isEqualTo(before + 1);
+        assertThat(Backup.decode(log.backup().join(), folder, LogCipher.NONE).index()).isEqualTo(before + 1);
     }
 
     private ListComponent started(RaftLog log) {

@@ -1,5 +1,6 @@
 package io.slipway.cli.backup;
 
+import io.slipway.backups.file.LogKeyUse;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Spec;
         name = "backup",
         description = {
             "Writes the state of the cluster to a file, or manages scheduled, encrypted backups.",
-            "FILE is not encrypted. It has a checksum and is consistent as of one moment. The cluster keeps running."
+            "FILE is only encrypted if the log is, and then needs the log's key. It has a checksum and is consistent as"
+                    + " of one moment. The cluster keeps running."
                     + " 'slipway restore' starts a cluster from it."
         },
         footer = {
@@ -74,9 +76,14 @@ public final class BackupCommand extends ApiCommand {
         } catch (IOException e) {
             throw new CommandException("cannot write the backup to " + file + ": " + e.getMessage());
         }
-        terminal().note("The file " + file + " is not encrypted, and holds the cluster's secrets." + verbHint());
+        LogKeyUse use = LogKeyUse.of(bytes);
+        String protection = use.needed()
+                ? " is encrypted. To restore it you also need " + use.advice() + "."
+                : " is not encrypted, and holds the cluster's secrets.";
+        terminal().note("The file " + file + protection + verbHint());
         if (json()) {
-            terminal().json(Json.object().with("file", file.toString()).with("bytes", bytes.length));
+            Json written = Json.object().with("file", file.toString()).with("bytes", bytes.length);
+            terminal().json(use.key().map(key -> written.with("logKey", key)).orElse(written));
         } else {
             terminal().line("Wrote the backup to " + file + " (" + bytes.length + " bytes).");
         }

@@ -2,11 +2,14 @@ package io.slipway.cli.backup;
 
 import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.file.BackupKey;
+import io.slipway.backups.file.GivenKey;
+import io.slipway.backups.file.LogKeyUse;
 import io.slipway.backups.file.OpenedBackup;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
+import io.slipway.backups.file.LogKeyring;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,14 +51,20 @@ final class BackupVerifyCommand extends BackupVerb {
 
     @Override
     void execute() {
-        Optional<BackupKey> key = Optional.ofNullable(keyFile).map(BackupKey::read);
-        String chosen = name.isEmpty() ? source.newest(this::client) : name;
+                String chosen = name.isEmpty() ? source.newest(this::client) : name;
         boolean local = !name.isEmpty()
                 && !source.isGiven()
                 && (Files.exists(Path.of(name)) || StoredBackup.parse(name, 0).isEmpty());
+        Optional<Path> named = Optional.ofNullable(keyFile);
+        GivenKey key = local ? GivenKey.of(named, Path.of(name)) : new GivenKey(named.map(BackupKey::read), LogKeyring.NONE);
         OpenedBackup backup = local
-                ? BackupFile.open(Path.of(name), key)
-                : BackupFile.open(source.read(chosen, this::client), chosen, key);
+                ? BackupFile.open(Path.of(name), key.backup())
+                : BackupFile.open(source.read(chosen, this::client), chosen, key.backup());
+        LogKeyUse use = LogKeyUse.of(backup.state());
+        named.ifPresent(any -> use.check(key.log(), chosen));
+        String plain = !use.needed()
+                ? " and not encrypted."
+                : named.isPresent() ? ", and the key file has its key." : ". It needs " + use.advice() + ".";
         List<String> files =
                 backup.installer().map(it -> List.copyOf(it.files().keySet())).orElse(List.of());
         if (json()) {
@@ -63,7 +72,7 @@ final class BackupVerifyCommand extends BackupVerb {
                     .json(Json.object()
                             .with("name", chosen)
                             .with("cluster", backup.cluster())
-                            .with("encrypted", backup.time().isPresent())
+                            .with("encrypted", backup.time().isPresent() || use.needed())
                             .with(
                                     "time",
                                     backup.time()
@@ -75,7 +84,7 @@ final class BackupVerifyCommand extends BackupVerb {
                     .line((local ? "The local file " : "") + chosen + " is intact"
                             + backup.time()
                                     .map(time -> ", and the key opens it. It is from " + time + ".")
-                                    .orElse(" and not encrypted."));
+                                    .orElse(plain));
             terminal()
                     .line("It has the state of the cluster '" + backup.cluster() + "' and "
                             + (files.isEmpty() ? "no files" : Format.count(files.size(), "file"))

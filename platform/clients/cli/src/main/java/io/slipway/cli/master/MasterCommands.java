@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 /** The subcommands for the masters of a running cluster. */
 @Command(
         name = "master",
-        description = "Lists, adds and removes masters, and finalizes upgrades.",
+        description = "Lists, adds and removes masters, finalizes upgrades, and encrypts their log.",
         mixinStandardHelpOptions = true,
-        subcommands = {MasterList.class, MasterAdd.class, MasterRemove.class, MasterFinalize.class})
+        subcommands = {MasterList.class, MasterAdd.class, MasterRemove.class, MasterFinalize.class, MasterEncrypt.class})
 public final class MasterCommands {
     /** Its subcommands by name. */
     public static final Map<String, Class<?>> BY_NAME = Map.of(
@@ -20,8 +20,10 @@ public final class MasterCommands {
             "remove",
             MasterRemove.class,
             "finalize",
-            MasterFinalize.class);
+            MasterFinalize.class,
+            "encrypt",
+            MasterEncrypt.class);
 
     /** In the order of the help. */
-    public static final List<String> NAMES = List.of("list", "add", "remove", "finalize");
+    public static final List<String> NAMES = List.of("list", "add", "remove", "finalize", "encrypt");
 }

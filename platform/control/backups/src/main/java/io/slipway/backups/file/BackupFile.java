@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** A backup as one encrypted file: an {@link Envelope} with its time, a plain backup, and the installer's envelope. */
 public final class BackupFile {
-    private static final long PLAIN_MAGIC = 0x534C_5750_424B_5550L; // SLWPBKUP
+    static final long PLAIN_MAGIC = 0x534C_5750_424B_5550L; // SLWPBKUP
     private static final String TIME = "time";
     private static final String STATE = "state";
     private static final String INSTALLER = "installer";
@@ -117,7 +117,7 @@ public final class BackupFile {
         return bytes.getLong(name + Short.BYTES + Short.toUnsignedInt(bytes.getShort(name)));
     }
 
-    private static long magic(byte[] file) {
+    static long magic(byte[] file) {
         return file.length < Long.BYTES ? 0 : ByteBuffer.wrap(file).getLong();
     }
 
