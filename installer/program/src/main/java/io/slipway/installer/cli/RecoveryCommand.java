@@ -45,7 +45,10 @@ abstract class RecoveryCommand extends HostsCommand {
             description = "Take the backup from this local folder or s3://bucket/folder.")
     private String from = "";
 
-    @Option(names = "--key-file", paramLabel = "FILE", description = "Key of an encrypted backup.")
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "Key of a scheduled backup; for another one of an encrypted log, the log-key-file.")
     private @Nullable Path keyFile;
 
     @Mixin

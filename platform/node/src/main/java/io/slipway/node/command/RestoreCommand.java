@@ -73,7 +73,10 @@ final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "File written by 'slipway backup'.")
     private Path file = Path.of("");
 
-    @Option(names = "--key-file", paramLabel = "FILE", description = "Key of a scheduled backup; for another one of an encrypted log, the log-key-file.")
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "Key of a scheduled backup; for another one of an encrypted log, the log-key-file.")
     private @Nullable Path keyFile;
 
     @Option(

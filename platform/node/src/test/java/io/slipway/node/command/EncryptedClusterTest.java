@@ -3,8 +3,10 @@ package io.slipway.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.backups.file.LogKeyring;
 import io.slipway.node.policy.PolicyCluster;
 import io.slipway.node.settings.LogKeyFile;
+import io.slipway.runtime.id.Ids;
 import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -77,7 +79,7 @@ class EncryptedClusterTest {
             assertThat(filesWith(SECRET, STORED)).hasSize(2).contains("before");
             assertThat(filesWith(ENV)).hasSize(2).contains("before");
             Files.delete(folder.resolve("before"));
-            assertThat(run(cluster, 0, "master encrypt --status --json")).containsPattern("\"key\": ?null");
+            assertThat(run(cluster, 0, "master encrypt --status --json")).containsPattern("\"key\" ?: ?null");
             assertThat(run(cluster, 1, "master encrypt")).contains("has no key", "--add-key");
 
             run(cluster, 0, "master encrypt --add-key ~/first/home/log.key");
@@ -111,5 +113,15 @@ class EncryptedClusterTest {
         restore(0, "~/scheduled --config ~/master.conf --key-file ~/backup.key");
         assertThat(LogKeyFile.of(Optional.of(folder.resolve("new.key")), folder).open().keys()).hasSize(1);
         assertThat(filesWith(SECRET, STORED, ENV)).isEmpty();
+    }
+
+    @Test
+    void aLogThatEarlierReleasesMustReadStaysUnencrypted() throws IOException {
+        LogKeyring.NONE.withNew(Ids.secure()).write(Files.createDirectories(folder.resolve("home")).resolve("log.key"));
+        restore(0, "src/test/resources/encrypted-1.backup --home ~/home --key-file src/test/resources/encrypted-1.key");
+        try (PolicyCluster cluster = PolicyCluster.start(folder, false)) {
+            assertThat(run(cluster, 1, "master encrypt")).contains("needs format level 4", "finalize");
+            assertThat(run(cluster, 0, "master encrypt --status")).contains("not encrypted");
+        }
     }
 }
