@@ -9,6 +9,8 @@ import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
+import io.slipway.agent.disk.DiskGuard;
+import io.slipway.agent.disk.SandboxSizes;
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
@@ -106,6 +108,7 @@ public final class Agent {
     private final StartProbes probes;
     private final PressureMonitor pressure;
     private final SpaceWatch spaces;
+    private final Optional<DiskGuard> diskGuard;
     private final JdkWatch jdkWatch;
     private final UsageMonitor usageMonitor;
     private final DiskCleanup cleanup;
@@ -148,6 +151,7 @@ public final class Agent {
         this.pressure =
                 new PressureMonitor(loop, threads.executor(), machine, probes, events, this::send, this::update);
         this.spaces = new SpaceWatch(services.volumes(), threads.executor(), loop.clock());
+        this.diskGuard = diskGuard(config.containers());
         this.jdkWatch = new JdkWatch(services.jdks(), services.host(), services.blocking());
         this.usageMonitor = new UsageMonitor(
                 new Lender(known.resources(), config.lending()), services, tasks, machine, events, this::send);
@@ -174,6 +178,17 @@ public final class Agent {
         this.execs = new ExecSessions(loop, services.ids());
         this.backups = backups(config);
         this.handler = api(config, machine);
+    }
+
+    private Optional<DiskGuard> diskGuard(AgentConfig.Containment limits) {
+        if (!limits.enforceDisk()) {
+            return Optional.empty();
+        }
+        SandboxSizes sizes = new SandboxSizes(
+                new FolderSizes(loop.clock()), services.checkpoints(), limits.logBytes(), limits.logFiles());
+        DiskGuard guard = new DiskGuard(services, tasks, spaces, sizes);
+        tasks.admitBy(guard::admit);
+        return Optional.of(guard);
     }
 
     private AgentBackups backups(AgentConfig config) {
@@ -360,6 +375,7 @@ public final class Agent {
             cleanup.stop();
             pressure.stop();
             usageMonitor.stop();
+            diskGuard.ifPresent(DiskGuard::stop);
             done.run();
         });
         if (!detached) {
@@ -401,6 +417,7 @@ public final class Agent {
         cleanup.start();
         pressure.start();
         usageMonitor.start();
+        diskGuard.ifPresent(DiskGuard::start);
     }
 
     private void send(FromAgent message) {
@@ -425,7 +442,9 @@ public final class Agent {
             services.fetcher().forgetProblem();
         }
         wasClosed = closed;
-        tasks.all().forEach(run -> spaces.watch(run.record()));
+        tasks.all().stream()
+                .map(TaskRun::record)
+                .forEach(record -> diskGuard.ifPresentOrElse(guard -> guard.watch(record), () -> spaces.watch(record)));
         var unused = spaces.renew();
         jdkWatch.check(tasks.all().stream()
                 .filter(TaskRun::active)

@@ -57,10 +57,17 @@ public record AgentConfig(
      * @param maxProcesses how many processes and threads a task may have
      * @param logBytes the size at which {@code stdout} and {@code stderr} are rotated
      * @param logFiles how many rotated files of each are kept
+     * @param enforceDisk whether tasks that exceed their disk are stopped
      */
-    public record Containment(boolean controlGroups, boolean capCpu, long maxProcesses, long logBytes, int logFiles) {
+    public record Containment(
+            boolean controlGroups,
+            boolean capCpu,
+            long maxProcesses,
+            long logBytes,
+            int logFiles,
+            boolean enforceDisk) {
         /** Cgroups, no cap on processor time, 10,000 processes; 10 MiB and 5 rotated files for each stream. */
-        public static final Containment DEFAULT = new Containment(true, false, 10_000, 10 << 20, 5);
+        public static final Containment DEFAULT = new Containment(true, false, 10_000, 10 << 20, 5, false);
     }
 
     /**

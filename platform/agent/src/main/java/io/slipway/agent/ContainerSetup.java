@@ -19,6 +19,7 @@ import io.slipway.agent.machine.NetworkFolders;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
@@ -77,6 +78,9 @@ record ContainerSetup(
         attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
         attributes = AgentFeature.BUILD_IMAGES.describe(attributes, isolation.canBuildImages());
         attributes = NetworkFolders.describe(AgentFeature.NAMED_VOLUMES.describe(attributes, true));
+        if (config.containers().enforceDisk()) {
+            attributes = attributes.with(AgentInfo.ENFORCE_DISK_ATTRIBUTE, new Value.Text(AgentFeature.YES));
+        }
         if (socket != null) {
             attributes = EngineMachine.describe(attributes, socket);
         }

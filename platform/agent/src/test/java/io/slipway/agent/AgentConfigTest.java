@@ -20,7 +20,7 @@ class AgentConfigTest {
         assertThat(config.attributes()).isEqualTo(Attributes.NONE);
         assertThat(config.sandboxMaxAge()).isEqualTo(Duration.ofDays(7));
         assertThat(config.sandboxMaxNumber()).isEqualTo(500);
-        assertThat(config.containers()).isEqualTo(new AgentConfig.Containment(true, false, 10_000, 10_485_760, 5));
+        assertThat(config.containers()).isEqualTo(new AgentConfig.Containment(true, false, 10_000, 10_485_760, 5, false));
     }
 
     @Test
@@ -33,7 +33,7 @@ class AgentConfigTest {
                         Attributes.NONE,
                         "1",
                         null,
-                        new AgentConfig.Containment(true, false, 0, 10, -1),
+                        new AgentConfig.Containment(true, false, 0, 10, -1, false),
                         Duration.ofDays(-1),
                         -1,
                         AgentConfig.Docker.NONE,

@@ -2,12 +2,14 @@ package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
+import io.slipway.cli.command.FinishLimit;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.patch.Patch;
 import io.slipway.installer.patch.PatchOrder;
+import io.slipway.client.Node;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -55,6 +58,9 @@ final class PatchCommand extends HostsCommand {
             converter = DurationConverter.class,
             description = "Stop tasks that have not moved after this time, replaced or not. Default: never.")
     private @Nullable Duration deadline;
+
+    @Mixin
+    private final FinishLimit finishLimit = new FinishLimit();
 
     @Option(
             names = "--allow-unavailable",
@@ -110,10 +116,11 @@ final class PatchCommand extends HostsCommand {
                     allowUnavailable,
                     !noPostflight,
                     Optional.ofNullable(deadline),
+                    finishLimit.value(),
                     waitLimit,
                     runLimit);
             Patch patch = new Patch(session.running(), order, restart, Ids.secure());
-            List<Patch.HostResult> results = dryRun ? patch.preview(hosts) : patch.run(hosts);
+            List<Patch.HostResult> results = dryRun ? patch.preview(hosts, this::awaited) : patch.run(hosts);
             print(results);
             if (names.isEmpty()) {
                 session.joined()
@@ -131,6 +138,10 @@ final class PatchCommand extends HostsCommand {
                 }
             }
         }
+    }
+
+    private List<String> awaited(List<Node.Finishing> running) {
+        return FinishLimit.lines(finishLimit.preview(running, deadline));
     }
 
     private void print(List<Patch.HostResult> results) {

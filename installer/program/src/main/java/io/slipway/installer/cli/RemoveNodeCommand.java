@@ -1,6 +1,7 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.FinishLimit;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
 import io.slipway.installer.machines.JoinedMachines;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,6 +45,9 @@ final class RemoveNodeCommand extends HostsCommand {
             description = "Maximum time for moving the tasks. After that the command stops and the host stays."
                     + " Default: ${DEFAULT-VALUE}.")
     private int drainMinutes = 10;
+
+    @Mixin
+    private final FinishLimit finishLimit = new FinishLimit();
 
     @Option(names = "--gone", description = "The machine no longer exists: do not connect to it.")
     private boolean gone;
@@ -86,15 +91,13 @@ final class RemoveNodeCommand extends HostsCommand {
                             session.cluster(),
                             context().clock(),
                             Duration.ofMinutes(drainMinutes),
+                            finishLimit.value(),
                             deleteVolumes,
                             terminal()::note),
                     joined);
             List<String> losses = removal.check(hosts, gone);
             if (dryRun) {
-                losses.forEach(terminal()::line);
-                terminal()
-                        .line("Would remove " + String.join(", ", names)
-                                + (losses.isEmpty() ? "; no volumes were found." : ", and give up these volumes."));
+                preview(removal, gone ? List.of() : hosts, losses);
                 return;
             }
             for (String loss : losses) {
@@ -113,6 +116,17 @@ final class RemoveNodeCommand extends HostsCommand {
                                 + " volume restore --lost', or 'slipway volume remove'.");
             }
         }
+    }
+
+    private void preview(NodeRemoval removal, List<HostSpec> drained, List<String> losses) {
+        losses.forEach(terminal()::line);
+        for (HostSpec host : drained) {
+            FinishLimit.lines(finishLimit.preview(removal.finishing(host), null))
+                    .forEach(line -> terminal().line(host.address() + "  " + line));
+        }
+        terminal()
+                .line("Would remove " + String.join(", ", names)
+                        + (losses.isEmpty() ? "; no volumes were found." : ", and give up these volumes."));
     }
 
     /** Those of the names that are not in cluster.yaml, but joined with a reusable token. */

@@ -134,6 +134,7 @@ final class ReplaceMasterCommand extends HostsCommand {
                         session.cluster(),
                         context().clock(),
                         Duration.ZERO,
+                        Duration.ZERO,
                         false,
                         terminal()::note))
                 .forget(leaving)

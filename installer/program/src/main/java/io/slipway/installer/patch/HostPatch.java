@@ -14,12 +14,14 @@ import io.slipway.installer.rollout.RolloutException;
 import io.slipway.installer.steps.PatchSteps;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,6 +41,9 @@ final class HostPatch {
 
     /** After this time, an instance that can only return to this host stops for the patch. */
     private static final Duration NO_ROOM = Duration.ofMinutes(1);
+
+    /** Shorter than the minute after which the master stops the nodes of services, whether they agree or not. */
+    private static final Duration CONSENT_AGAIN = Duration.ofSeconds(30);
 
     private static final int LINES_SHOWN = 15;
 
@@ -119,11 +124,7 @@ final class HostPatch {
 
     private void takeOutOfUse(Supplier<String> attempts) {
         Optional<Node> agent = host.runsTasks() ? Optional.of(agent()) : Optional.empty();
-        cluster.await(
-                host,
-                "the cluster to spare it",
-                () -> cluster.obstacles(host, Workloads.of(cluster.client())).stream()
-                        .reduce((one, other) -> one + "; " + other));
+        awaitConsent(order.waitLimit());
         Workloads before = cluster.ask(host, Workloads::of);
         if (journal.turn(host).isEmpty()) {
             journal.put(
@@ -141,6 +142,15 @@ final class HostPatch {
         journal.put(host, turn().at(Stage.DRAINED));
     }
 
+    private void awaitConsent(Duration limit) {
+        cluster.await(
+                host,
+                "the cluster to spare it",
+                limit,
+                () -> cluster.obstacles(host, Workloads.of(cluster.client())).stream()
+                        .reduce((one, other) -> one + "; " + other));
+    }
+
     private Node agent() {
         List<Node> found = new ArrayList<>();
         cluster.await(host, "its agent", () -> {
@@ -150,7 +160,7 @@ final class HostPatch {
         return found.get(0);
     }
 
-    private void drain(Node agent, Workloads before) {
+    private void drain(Node agent, Workloads atStart) {
         Set<String> cramped = cluster.ask(host, client -> PatchedCluster.withoutRoom(client, agent)).stream()
                 .map(Capacity.Fit::id)
                 .collect(Collectors.toSet());
@@ -158,16 +168,21 @@ final class HostPatch {
                         .filter(other -> other.is(Role.PUBLIC_AGENT) == host.is(Role.PUBLIC_AGENT))
                         .count()
                 == 1;
-        Workloads spared = before.ableToSpare(address, cramped, only);
         cluster.note(host, "draining");
         Optional<Duration> end = order.deadline().map(GENTLE_STOP::plus);
         cluster.tell(
                 host,
                 client -> client.nodes()
-                        .drain(agent.id(), new Nodes.Drain(Optional.empty(), end, OptionalInt.empty(), false)));
+                        .drain(agent.id(), new Nodes.Drain(Optional.empty(), end, OptionalInt.empty(), false), order.finishLimit()));
         long begin = setting.clock().nanoTime();
         Set<String> stopped = new TreeSet<>();
         try {
+            boolean waited = awaitWork(begin);
+            if (waited) {
+                awaitConsent(Collections.min(List.of(CONSENT_AGAIN, order.waitLimit())));
+            }
+            Workloads before = waited ? cluster.ask(host, Workloads::of) : atStart;
+            Workloads spared = before.ableToSpare(address, cramped, only);
             cluster.await(host, "its tasks to move", order.waitLimit().plus(end.orElse(Duration.ZERO)), () -> {
                 SlipwayClient client = cluster.client();
                 // Nodes of services stop at once, while their consent holds.
@@ -194,7 +209,30 @@ final class HostPatch {
         }
     }
 
+    /**
+     * Waits for the host's builds and jobs, which may need its nodes of services. Like the master, it leaves half of a
+     * deadline to these nodes. Returns whether there were any.
+     */
+    private boolean awaitWork(long beginNanos) {
+        AtomicBoolean waited = new AtomicBoolean();
+        Duration most = order.deadline().map(time -> time.dividedBy(2)).orElse(order.finishLimit());
+        cluster.await(host, "its builds and jobs", order.finishLimit().plus(order.waitLimit()), () -> {
+            Optional<String> work = cluster.agent(cluster.client(), host)
+                    .map(Node::awaited)
+                    .or(() -> Optional.of("its agent is not connected").filter(any -> waited.get()))
+                    .filter(text -> !text.isEmpty() && setting.clock().nanoTime() - beginNanos < most.toNanos());
+            if (work.isPresent() && !waited.getAndSet(true)) {
+                cluster.note(host, "waiting for its builds and jobs: " + work.get());
+            }
+            return work;
+        });
+        return waited.get();
+    }
+
     private static String remaining(Node agent) {
+        if (!agent.finishing().isEmpty()) {
+            return agent.awaited();
+        }
         return agent.drainWaits().stream().findFirst().orElse("the agent is " + agent.state())
                 + " (--deadline stops tasks that find no room elsewhere)";
     }

@@ -3,6 +3,7 @@ package io.slipway.installer.patch;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
+import io.slipway.client.Node;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.RolloutException;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -54,8 +57,13 @@ public final class Patch {
         this.cluster = new PatchedCluster(setting, order);
     }
 
-    /** The hosts in their order, without changing anything. */
-    public List<HostResult> preview(List<HostSpec> hosts) {
+    /**
+     * The hosts in their order, without changing anything.
+     *
+     * @param awaited makes the notes about the builds and jobs of a host
+     */
+    public List<HostResult> preview(List<HostSpec> hosts, Function<List<Node.Finishing>, List<String>> awaited) {
+        Map<String, List<Node.Finishing>> running = cluster.client().nodes().finishing();
         List<HostResult> results = new ArrayList<>(earlier(hosts));
         List<HostSpec> pending = pending(hosts);
         Workloads workloads = Workloads.of(cluster.client());
@@ -63,6 +71,7 @@ public final class Patch {
             HostSpec host = next(pending);
             List<String> notes = new ArrayList<>(interruptions(host, workloads));
             cluster.obstacles(host, workloads).forEach(why -> notes.add("would wait: " + why));
+            notes.addAll(awaited.apply(running.getOrDefault(cluster.address(host), List.of())));
             cluster.agent(cluster.client(), host)
                     .ifPresent(agent -> PatchedCluster.withoutRoom(cluster.client(), agent).stream()
                             .flatMap(move -> move.lines().stream().limit(1))

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param allowUnavailable whether services may stop nodes whose data has no replica on another host
  * @param postflight whether each host is checked after its patch
  * @param deadline after which tasks are stopped that have not moved; empty for never
- * @param waitLimit for each wait but that for the command
+ * @param finishLimit how long builds and jobs may take to finish; zero if they are not waited for
+ * @param waitLimit for each other wait but that for the command
  * @param runLimit for the command
  */
 public record PatchOrder(
@@ -20,6 +21,7 @@ public record PatchOrder(
         boolean allowUnavailable,
         boolean postflight,
         Optional<Duration> deadline,
+        Duration finishLimit,
         Duration waitLimit,
         Duration runLimit) {
     /** The same for orders that do the same to a host. The command itself may contain a secret. */

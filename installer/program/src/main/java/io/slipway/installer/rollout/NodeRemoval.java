@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,6 +39,7 @@ public final class NodeRemoval {
     /** States in which the agent has no tasks left to move. */
     private static final Set<String> EMPTY = Set.of("drained", "unreachable");
 
+    private static final Duration REPORT_PERIOD = Duration.ofMinutes(1);
     private static final int UNKNOWN = 404;
     private static final String GOT_DATA =
             "the node was not removed, because it got data in the meantime; 'slipway node activate' ends its drain";
@@ -49,6 +51,7 @@ public final class NodeRemoval {
      * What it works with.
      *
      * @param drainLimit maximum time for moving the tasks
+     * @param finishLimit how long builds and jobs may take to finish, before {@code drainLimit} begins
      * @param deleteVolumes whether agents with volumes are removed too
      * @param progress gets progress messages
      */
@@ -59,6 +62,7 @@ public final class NodeRemoval {
             Cluster cluster,
             Clock clock,
             Duration drainLimit,
+            Duration finishLimit,
             boolean deleteVolumes,
             Consumer<String> progress) {}
 
@@ -298,11 +302,12 @@ public final class NodeRemoval {
         if (!agent.state().equals("draining")) {
             Nodes.Drain usual = new Nodes.Drain(Optional.empty(), Optional.empty(), OptionalInt.empty(), false);
             boolean unused = ask("the drain to start", nodes -> {
-                nodes.drain(agent.id(), usual);
+                nodes.drain(agent.id(), usual, setting.finishLimit());
                 return true;
             });
         }
         setting.progress().accept(agent.hostname() + "  moving its tasks");
+        awaitWork(agent);
         Poller.until(
                 setting.clock(),
                 setting.drainLimit(),
@@ -312,6 +317,29 @@ public final class NodeRemoval {
                         .filter(one -> !EMPTY.contains(one.state()))
                         .map(one -> "the node is " + one.state() + "; 'slipway node activate' allows new tasks again")
                         .findFirst());
+    }
+
+    /** Reports them every minute. A drain that somebody else has started may wait for longer. */
+    private void awaitWork(Node agent) {
+        AtomicLong due = new AtomicLong(setting.clock().nanoTime());
+        Duration limit = setting.finishLimit().plus(setting.drainLimit());
+        Poller.until(setting.clock(), limit, "the builds and jobs of " + agent.hostname(), () -> {
+            Optional<String> work = door().all().stream()
+                    .filter(one -> one.id().equals(agent.id()))
+                    .map(one -> one.state().equals("awaited") ? "it has not reached the new leader" : one.awaited())
+                    .filter(text -> !text.isEmpty())
+                    .findFirst();
+            if (work.isPresent() && setting.clock().nanoTime() - due.get() >= 0) {
+                due.addAndGet(REPORT_PERIOD.toNanos());
+                setting.progress().accept(agent.hostname() + "  waiting: " + work.get());
+            }
+            return work;
+        });
+    }
+
+    /** The builds and runs of jobs on an agent. */
+    public List<Node.Finishing> finishing(HostSpec spec) {
+        return ask("the list of tasks", Nodes::finishing).getOrDefault(lastAddress(spec), List.of());
     }
 
     private Optional<Node> agent(String address) {

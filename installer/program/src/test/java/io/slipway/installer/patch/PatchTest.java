@@ -55,6 +55,9 @@ class PatchTest {
     private final Map<String, FolderMachine> machines = new HashMap<>();
     private final List<String> silences = new ArrayList<>();
     private String drainEnds = "DRAINED";
+    private int looksAtRun;
+    private List<String> neededAfterRun = List.of();
+    private final List<String> progress = new ArrayList<>();
     private Inventory inventory = INVENTORY;
     private boolean postflight = true;
     private String silent = "";
@@ -127,6 +130,7 @@ class PatchTest {
                                                 .with("hostname", id)
                                                 .with("connected", true)
                                                 .with("active", !drains.containsKey(id))
+                                                .with("finishing", finishing(id))
                                                 .with(
                                                         "drain_info",
                                                         Json.object().with("state", drains.getOrDefault(id, ""))))
@@ -148,6 +152,34 @@ class PatchTest {
             }
             default -> Json.object();
         };
+    }
+
+    private Json finishing(String agent) {
+        if (!drains.containsKey(agent) || looksAtRun == 0) {
+            return Json.array(List.of());
+        }
+        if (--looksAtRun == 0) {
+            logged("run ends");
+            needed = neededAfterRun;
+        }
+        return Json.parse("[{\"text\":\"run 7 of job report has run for 3 min\"}]");
+    }
+
+    @Test
+    void aRunFinishesBeforeTheDatabaseStopsAndOutsideTheWaitLimit() throws IOException {
+        postflight = false;
+        looksAtRun = 3;
+        assertThat(impatient("mend", INVENTORY.agents().subList(0, 1))).extracting(Patch.HostResult::status).containsExactly(Patch.Status.PATCHED);
+        assertThat(happened()).startsWith("drain a1, run ends, kill [db.0], run a1");
+        assertThat(progress).contains("a1  waiting for its builds and jobs: run 7 of job report has run for 3 min");
+    }
+
+    @Test
+    void servicesAreAskedAgainAfterARunHasFinished() throws IOException {
+        looksAtRun = 2;
+        neededAfterRun = List.of("node 1 is down");
+        assertThat(impatient("mend", INVENTORY.agents().subList(0, 1)).get(0).notes()).singleElement().asString().contains("/db: node 1 is down");
+        assertThat(happened()).isEqualTo("drain a1, run ends, reactivate a1");
     }
 
     /** Each question gets the next of the scripted states. */
@@ -183,8 +215,8 @@ class PatchTest {
         SlipwayClient client = new SlipwayClient(new LoopbackTransport(request -> CompletableFuture.completedFuture(
                 HttpResponse.json(200, answer(request).toString()))));
         return new Patch(
-                new MasterReplacement.Setting(fleet, inventory, state, master -> client, Clock.system(), line -> {}),
-                new PatchOrder(command, reboot, false, postflight, Optional.empty(), waitLimit, runLimit),
+                new MasterReplacement.Setting(fleet, inventory, state, master -> client, Clock.system(), progress::add),
+                new PatchOrder(command, reboot, false, postflight, Optional.empty(), LONG, waitLimit, runLimit),
                 false,
                 Ids.secure());
     }
@@ -210,7 +242,7 @@ class PatchTest {
         patch("mend", true, LONG, LONG).run(INVENTORY.hosts());
         assertThat(happened())
                 .isEqualTo("run a2, reboot a2, reactivate a2, run m2, reboot m2, run m3, reboot m3, run m1, reboot m1");
-        assertThat(patch("mend", true, LONG, LONG).preview(INVENTORY.hosts()))
+        assertThat(patch("mend", true, LONG, LONG).preview(INVENTORY.hosts(), running -> List.of()))
                 .as("next month")
                 .hasSize(5)
                 .allMatch(result -> result.status() == Status.PENDING);
@@ -240,7 +272,7 @@ class PatchTest {
     void waitsForServicesBeforeAndAfterAHost() throws IOException {
         needed = List.of("one replica. Add replicas, or start the plan with allow_unavailable=true");
         assertThat(patch("mend", false, LONG, LONG)
-                        .preview(INVENTORY.agents())
+                        .preview(INVENTORY.agents(), running -> List.of())
                         .get(0)
                         .notes())
                 .containsExactly(

@@ -59,7 +59,7 @@ class NodeRemovalTest {
 
     private NodeRemoval removal(Duration drainLimit) {
         return new NodeRemoval(new NodeRemoval.Setting(
-                fleet, inventory, state, master, Clock.system(), drainLimit, deleteVolumes, told::add));
+                fleet, inventory, state, master, Clock.system(), drainLimit, Duration.ofHours(1), deleteVolumes, told::add));
     }
 
     private NodeRemoval removal() {
@@ -72,6 +72,16 @@ class NodeRemovalTest {
 
         assertThat(master.orders).containsExactly("drain 10.0.0.2", "forget 10.0.0.2");
         assertThat(host.isCleared()).isTrue();
+    }
+
+    @Test
+    void waitsForARunBeforeTheDrainLimitBegins() {
+        master.looksAtRun = 3;
+
+        removal(Duration.ZERO).remove(spec);
+
+        assertThat(master.orders).containsExactly("drain 10.0.0.2", "forget 10.0.0.2");
+        assertThat(told).containsOnlyOnce("10.0.0.2  waiting: run 7");
     }
 
     @Test

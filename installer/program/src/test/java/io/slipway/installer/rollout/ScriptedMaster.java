@@ -189,6 +189,9 @@ final class ScriptedMaster implements Cluster {
                 .toString();
     }
 
+    /** How often a draining agent is listed with the run of a job. */
+    int looksAtRun;
+
     private String slaves() {
         if (!restarting.isEmpty() && looksUntilBack-- == 0) {
             restarts.add("back " + restarting);
@@ -209,7 +212,8 @@ final class ScriptedMaster implements Cluster {
                     Json one = Json.object().with("id", "id-of-" + host).with("hostname", host);
                     boolean ordered = orders.contains("drain " + host);
                     return ordered
-                            ? one.with("drain_info", Json.object().with("state", drains ? "DRAINED" : "DRAINING"))
+                            ? one.with("drain_info", Json.object().with("state", drains && looksAtRun == 0 ? "DRAINED" : "DRAINING"))
+                                    .with("finishing", Json.parse(looksAtRun > 0 && looksAtRun-- > 0 ? "[{\"text\":\"run 7\"}]" : "[]"))
                             : one.with("active", true);
                 })
                 .toList());

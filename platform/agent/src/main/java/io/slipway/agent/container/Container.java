@@ -30,6 +30,11 @@ public interface Container {
     /** What it uses now. */
     CompletableFuture<ContainerUsage> usage();
 
+    /** The bytes that it has written over its image; 0 without one, or if the engine does not tell. */
+    default CompletableFuture<Long> layerBytes() {
+        return CompletableFuture.completedFuture(0L);
+    }
+
     /**
      * Runs {@code /bin/sh -c command} inside, with the task's user, environment, sandbox and limits. It is killed after
      * {@code timeout}.

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
@@ -42,11 +44,19 @@ public final class FolderSizes {
 
     /** The present size. Blocks while it starts a process. */
     public CompletableFuture<Size> measure(Path folder) {
+        return measure(folder, List.of());
+    }
+
+    /** The same without some of the files directly in the folder. That needs the {@code du} of GNU. */
+    public CompletableFuture<Size> measure(Path folder, List<Path> without) {
         if (!Files.exists(folder)) {
             return CompletableFuture.completedFuture(new Size(0, true, clock.now()));
         }
         try {
-            Process du = new ProcessBuilder("du", "-skx", folder.toRealPath().toString())
+            List<String> command = new ArrayList<>(List.of("du", "-skx"));
+            without.forEach(file -> command.add("--exclude=" + folder.getFileName() + "/" + file.getFileName()));
+            command.add(folder.toRealPath().toString());
+            Process du = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             return du.onExit()

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ public final class SpaceWatch {
     private final Map<Path, Space> watched = new ConcurrentHashMap<>();
 
     private final Map<Path, Space> measured = new ConcurrentHashMap<>();
+    private final Map<Path, LongFunction<String>> remedies = new ConcurrentHashMap<>();
     private volatile List<Space> disks = List.of();
     private final Path file;
     private volatile Map<Path, Space> saved;
@@ -100,7 +102,7 @@ public final class SpaceWatch {
     /** Watches the volumes of a task from now on. */
     public void watch(TaskRecord record) {
         new NamedMounts(volumes, record.task()).folders().forEach((volume, folder) -> {
-            if (volume.exclusive() || volume.id().contains("#named-")) { // else its owner knows its size
+            if (NamedMounts.knowsSize(volume)) {
                 watch(
                         folder,
                         new PersistentVolume(volume.id(), volume.name(), volume.sizeMb()),
@@ -120,6 +122,30 @@ public final class SpaceWatch {
         watched.put(folder, new Space(volume.persistenceId(), task, 0, volume.sizeMb() << 20));
     }
 
+    /** Marks the size of a watched volume as a limit. The remedy gets the bytes that are used. */
+    public void enforce(Path folder, LongFunction<String> remedy) {
+        remedies.put(folder, remedy);
+    }
+
+    /** The latest result for a volume; 0 without one. */
+    public long usedBytes(Path folder) {
+        Space space = measured.get(folder);
+        return space == null ? 0 : space.usedBytes();
+    }
+
+    /** Measures a folder now, and keeps the result if it is a watched volume. Blocks while it starts a process. */
+    public CompletableFuture<Long> measure(Path folder) {
+        return sizes.measure(folder).thenApply(size -> {
+            Space volume = watched.get(folder);
+            LongFunction<String> remedy = remedies.get(folder);
+            if (volume != null) {
+                String words = remedy == null ? null : remedy.apply(size.bytes());
+                measured.put(folder, new Space(volume.name(), volume.task(), size.bytes(), volume.sizeBytes(), words));
+            }
+            return size.bytes();
+        });
+    }
+
     /** Starts the measurements that are due, one volume after the other. Completes when they have ended. */
     public CompletableFuture<Void> renew() {
         if (ofDisks.isDone()) {
@@ -128,8 +154,8 @@ public final class SpaceWatch {
         long start = clock.nanoTime();
         if (ofVolumes.isDone() && start - dueNanos >= 0) {
             CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-            for (Map.Entry<Path, Space> one : Map.copyOf(watched).entrySet()) {
-                all = all.thenComposeAsync(done -> measure(one.getKey(), one.getValue()), blocking);
+            for (Path folder : List.copyOf(watched.keySet())) {
+                all = all.thenComposeAsync(done -> renew(folder), blocking);
             }
             ofVolumes = all.thenRun(() -> dueNanos = start + RESTRAINT * (clock.nanoTime() - start))
                     .thenRunAsync(this::save, blocking);
@@ -157,18 +183,18 @@ public final class SpaceWatch {
         disks = List.copyOf(byMount.values());
     }
 
-    private CompletableFuture<Void> measure(Path folder, Space volume) {
+    private CompletableFuture<Void> renew(Path folder) {
         if (!Files.isDirectory(folder)) {
             watched.remove(folder);
             measured.remove(folder);
+            remedies.remove(folder);
             return CompletableFuture.completedFuture(null);
         }
-        return sizes.measure(folder)
-                .thenAccept(size ->
-                        measured.put(folder, new Space(volume.name(), volume.task(), size.bytes(), volume.sizeBytes())))
-                .exceptionally(failure -> {
-                    LOG.debug("cannot measure the volume {}", folder, failure);
-                    return null;
-                });
+        return measure(folder).handle((bytes, failure) -> {
+            if (failure != null) {
+                LOG.debug("cannot measure the volume {}", folder, failure);
+            }
+            return null;
+        });
     }
 }

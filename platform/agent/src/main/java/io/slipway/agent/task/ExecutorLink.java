@@ -272,6 +272,7 @@ public final class ExecutorLink {
         detach();
         TaskStatus last = own.latest();
         boolean limited = last.reason() == Reason.REASON_CONTAINER_LIMITATION_MEMORY
+                || last.reason() == Reason.REASON_CONTAINER_LIMITATION_DISK
                 || last.reason() == Reason.REASON_CONTAINER_LAUNCH_FAILED;
         Reason reason = timedOut
                 ? Reason.REASON_EXECUTOR_REGISTRATION_TIMEOUT

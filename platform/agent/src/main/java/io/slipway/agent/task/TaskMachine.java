@@ -65,6 +65,7 @@ final class TaskMachine {
     private String hold = "";
     private boolean loading;
     private @Nullable String eviction;
+    private @Nullable String overDisk;
 
     /**
      * @param hasSecrets whether it needs secrets from the master
@@ -162,6 +163,9 @@ final class TaskMachine {
     /** Its executor will not report its end. */
     List<TaskAction> endedWithoutExecutor(Reason reason, String message) {
         phase = Phase.ENDED;
+        if (overDisk != null) {
+            return List.of(report(TaskState.TASK_FAILED, Reason.REASON_CONTAINER_LIMITATION_DISK, overDisk, true));
+        }
         return List.of(
                 report(killGrace == null ? TaskState.TASK_FAILED : TaskState.TASK_KILLED, reason, message, true));
     }
@@ -180,6 +184,20 @@ final class TaskMachine {
     @Nullable
     String eviction(TaskState state) {
         return state == TaskState.TASK_KILLING || state == TaskState.TASK_KILLED ? eviction : null;
+    }
+
+    /** It is to be killed because of its disk, which counts as a failure. An earlier kill keeps its cause. */
+    List<TaskAction> exceededDisk(String message, Duration grace) {
+        if (killGrace == null && phase != Phase.ENDED) {
+            overDisk = message;
+        }
+        return killGrace != null && killGrace.compareTo(grace) <= 0 ? List.of() : kill(grace);
+    }
+
+    /** Why it is killed because of its disk; else null. */
+    @Nullable
+    String overDisk() {
+        return overDisk;
     }
 
     /** Null unless it is being killed. */
@@ -308,7 +326,7 @@ final class TaskMachine {
         List<TaskAction> actions = new ArrayList<>();
         if (first) {
             actions.add(new TaskAction.StopChecks());
-            if (reportsKilling && phase == Phase.RUNNING && !unhealthy) {
+            if (reportsKilling && phase == Phase.RUNNING && !unhealthy && overDisk == null) {
                 actions.add(report(TaskState.TASK_KILLING, null, "stopping, grace period " + seconds(grace), true));
             }
         }
@@ -392,6 +410,9 @@ final class TaskMachine {
 
     private TaskAction.Report lastReport(ContainerExit exit, String message) {
         @Nullable HealthReport last = health;
+        if (overDisk != null) {
+            return end(TaskState.TASK_FAILED, Reason.REASON_CONTAINER_LIMITATION_DISK, overDisk, exit);
+        }
         if (unhealthy && last != null) {
             return end(
                     TaskState.TASK_FAILED,

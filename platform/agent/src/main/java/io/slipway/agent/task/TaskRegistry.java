@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +47,8 @@ public final class TaskRegistry {
     private final TaskGroups groups;
     private final TaskExecutors executors;
     private final List<Runnable> endListeners = new ArrayList<>();
+    private Function<TaskRecord, CompletableFuture<Optional<String>>> admission =
+            record -> CompletableFuture.completedFuture(Optional.empty());
     private Runnable onChange = () -> {};
     private @Nullable Runnable onIdle;
 
@@ -61,6 +64,11 @@ public final class TaskRegistry {
         this.master = master;
         this.executors = new TaskExecutors(services.loop(), master);
         this.groups = new TaskGroups(tasks.values(), executors);
+    }
+
+    /** Sets what is asked before a task with all its files starts: why its disk forbids that. It must not fail. */
+    public void admitBy(Function<TaskRecord, CompletableFuture<Optional<String>>> check) {
+        admission = check;
     }
 
     /** The executors among the tasks. */
@@ -269,6 +277,11 @@ public final class TaskRegistry {
         @Override
         public Set<Path> loading() {
             return loading;
+        }
+
+        @Override
+        public CompletableFuture<Optional<String>> admit(TaskRecord record) {
+            return admission.apply(record);
         }
     }
 

@@ -33,6 +33,7 @@ import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +78,9 @@ public final class TaskRun {
 
         /** The volumes of the agent in which a task loads a dump. */
         Set<Path> loading();
+
+        /** See {@link TaskRegistry#admitBy}. */
+        CompletableFuture<Optional<String>> admit(TaskRecord record);
     }
 
     /**
@@ -188,8 +192,10 @@ public final class TaskRun {
      */
     void reportOfExecutor(TaskStatus status, ContainerId container, Runnable saved) {
         String eviction = machine.eviction(status.state());
+        String overDisk = status.state().terminal() ? machine.overDisk() : null;
+        TaskStatus own = overDisk == null ? status : status.because(Reason.REASON_CONTAINER_LIMITATION_DISK, overDisk);
         reports.forward(
-                eviction == null ? status : status.because(Reason.REASON_CONTAINER_PREEMPTED, eviction),
+                eviction == null ? own : status.because(Reason.REASON_CONTAINER_PREEMPTED, eviction),
                 container,
                 saved);
         if (status.state().terminal()) {
@@ -241,6 +247,17 @@ public final class TaskRun {
     public void kill(@Nullable KillPolicy policy) {
         restarter.release();
         perform(machine.kill(grace(policy)));
+    }
+
+    /** Stops it as failed because of its disk. A further call can shorten the grace. */
+    public void stopForDisk(String message, Duration maxGrace) {
+        restarter.release();
+        perform(machine.exceededDisk(message, Collections.min(List.of(grace(null), maxGrace))));
+    }
+
+    /** Whether it is being stopped because of its disk. */
+    public boolean exceedsDisk() {
+        return machine.overDisk() != null;
     }
 
     /** Kills it without further reports: its framework is gone, or knows already that the task is. */
@@ -421,7 +438,18 @@ public final class TaskRun {
 
     private void launch() {
         dump.claim();
-        if (secrets.hasFiles()) {
+        CompletableFuture<Optional<String>> admission = events.admit(record);
+        if (admission.isDone()) {
+            launchUnless(admission.join());
+        } else {
+            var unused = admission.thenAccept(refusal -> threads.onLoop(() -> launchUnless(refusal)));
+        }
+    }
+
+    private void launchUnless(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            perform(machine.failed(Reason.REASON_CONTAINER_LIMITATION_DISK, refusal.get()));
+        } else if (secrets.hasFiles()) {
             Map<String, String> environment = container.plainVariables();
             write(() -> secrets.writeFiles(environment), container::launch);
         } else {

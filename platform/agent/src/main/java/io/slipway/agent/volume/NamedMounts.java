@@ -32,6 +32,11 @@ public record NamedMounts(Volumes volumes, TaskInfo task) {
         return all;
     }
 
+    /** Whether the size of a mount is that of its volume. Otherwise the instance that owns the volume knows it. */
+    public static boolean knowsSize(Source.Named volume) {
+        return volume.exclusive() || volume.id().contains("#named-");
+    }
+
     /** The container with ordinary mounts in their place. A task without an image has links to the folders instead. */
     public ContainerInfo mounted(ContainerInfo container) {
         List<Mount> mounts = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * An agent, as returned by the master.
@@ -68,6 +69,28 @@ public record Node(Json json) {
     /** Why tasks are still running while the agent drains, as sentences. */
     public List<String> drainWaits() {
         return json.get("drain_waits").texts();
+    }
+
+    /** The builds and runs of jobs for which its drain is waiting, the oldest first. */
+    public List<Finishing> finishing() {
+        return json.get("finishing").items().stream().map(Finishing::new).toList();
+    }
+
+    /** {@link #finishing} in one line; empty if there are none. */
+    public String awaited() {
+        return finishing().stream().map(Finishing::text).collect(Collectors.joining("; "));
+    }
+
+    /**
+     * A task that ends by itself.
+     *
+     * @param json has {@code task}, {@code name}, {@code age_seconds}, and in a drain {@code stops_in_seconds}
+     */
+    public record Finishing(Json json) {
+        /** Its name, its age, and when a drain stops it, as a sentence. */
+        public String text() {
+            return json.get("text").text("");
+        }
     }
 
     public Map<String, Json> attributes() {

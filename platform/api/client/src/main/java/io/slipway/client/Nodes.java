@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -68,7 +69,19 @@ public final class Nodes {
 
     /** Starts to move all tasks away from an agent. It gets no new ones. */
     public void drain(String agentId, Drain drain) {
+        drain(agentId, drain, Duration.ZERO);
+    }
+
+    /**
+     * The same, but builds and runs of jobs may finish first. Masters before 0.4.0 do not wait for them.
+     *
+     * @param finishLimit after this time they are stopped; zero treats them like other tasks
+     */
+    public void drain(String agentId, Drain drain, Duration finishLimit) {
         Json order = agent(agentId).with("mark_gone", drain.markGone());
+        if (!finishLimit.isZero()) {
+            order = order.with("finish_limit", nanoseconds(finishLimit));
+        }
         if (drain.maxGrace().isPresent()) {
             order = order.with("max_grace_period", nanoseconds(drain.maxGrace().get()));
         }
@@ -79,6 +92,13 @@ public final class Nodes {
             order = order.with("max_parallel", drain.maxParallel().getAsInt());
         }
         operate("DRAIN_AGENT", "drain_agent", order);
+    }
+
+    /** The builds and runs of jobs for which a drain would wait, by the hostnames of their agents. */
+    public Map<String, List<Node.Finishing>> finishing() {
+        return api.get("/mesos/state").get("slaves").items().stream()
+                .map(Node::new)
+                .collect(Collectors.toMap(Node::hostname, Node::finishing, (one, other) -> other));
     }
 
     /** Allows new tasks on an agent again. Also cancels a drain. */

@@ -54,6 +54,12 @@ public record TaskInfo(
     /** The label of tasks that run on every node. A drain ends them after the other tasks of their agent. */
     public static final String EVERY_NODE_LABEL = "SLIPWAY_EVERY_NODE";
 
+    /** The label of a task that ends by itself, so that a drain may wait for it. Its value is a name for people. */
+    public static final String FINISHES_LABEL = "SLIPWAY_FINISHES";
+
+    /** The label that all releases of the package {@code jenkins-agents} give to build agents. */
+    public static final String BUILD_AGENT_LABEL = "JENKINS_CONTROLLER";
+
     /**
      * If a task has this label, with any value, the agent always sets {@code SLIPWAY_URL} to its own endpoint for
      * tasks. For frameworks that run as tasks and only know the endpoint of their own agent.

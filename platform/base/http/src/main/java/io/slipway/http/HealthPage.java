@@ -77,7 +77,8 @@ public record HealthPage(String hostname, String ip, String version, String role
                 "name", JsonText.quote(space.name()),
                 "task", JsonText.quote(space.task()),
                 "usedBytes", Long.toString(space.usedBytes()),
-                "sizeBytes", Long.toString(space.sizeBytes()));
+                "sizeBytes", Long.toString(space.sizeBytes()),
+                "remedy", space.remedy() == null ? "" : JsonText.quote(space.remedy()));
     }
 
     private static String array(List<String> items) {

@@ -93,6 +93,9 @@ public final class AgentKeys {
     public static final Setting<Boolean> CAP_CPU = Setting.flag(
                     "cap-cpu", "Whether a task is limited to its cpus even if other CPUs are idle.")
             .or("false");
+    public static final Setting<Boolean> ENFORCE_DISK = Setting.flag(
+                    "enforce-disk", "Whether a task is stopped if it exceeds its disk or a volume, or fills the node.")
+            .or("false");
     public static final Setting<Boolean> LEND = Setting.flag(
                     "lend", "Whether idle CPUs and memory are lent to revocable tasks.")
             .or("true");
@@ -152,6 +155,7 @@ public final class AgentKeys {
             JAVA_SOURCE,
             CONTROL_GROUPS,
             CAP_CPU,
+            ENFORCE_DISK,
             LEND,
             LEND_AFTER,
             MAX_PROCESSES,

@@ -43,12 +43,12 @@ class NodeTest {
         assertThat(plain.err()).isEmpty();
         assertThat(plain.out()).startsWith("Node one (m-S0) is draining");
         CommandRun all = CommandRun.of(
-                door, "node", "drain", "m-S0", "--deadline=10m", "--max-parallel=2", "--max-grace=30s", "--gone");
+                door, "node", "drain", "m-S0", "--deadline=10m", "--max-parallel=2", "--max-grace=30s", "--gone", "--finish-limit=0");
         assertThat(all.exitCode()).isZero();
         assertThat(door.bodies(CALLS))
                 .containsExactly(
                         "{\"type\":\"DRAIN_AGENT\",\"drain_agent\":{\"agent_id\":{\"value\":\"m-S0\"},"
-                                + "\"mark_gone\":false}}",
+                                + "\"mark_gone\":false,\"finish_limit\":{\"nanoseconds\":3600000000000}}}",
                         "{\"type\":\"DRAIN_AGENT\",\"drain_agent\":{\"agent_id\":{\"value\":\"m-S0\"},"
                                 + "\"mark_gone\":true,\"max_grace_period\":{\"nanoseconds\":30000000000},"
                                 + "\"deadline\":{\"nanoseconds\":600000000000},\"max_parallel\":2}}");
@@ -132,6 +132,23 @@ class NodeTest {
         nodes(",\"deactivated\":true,\"drain_info\":{\"state\":\"DRAINED\"}");
         CommandRun run = CommandRun.of(door, "node", "drain", "one", "--wait", "1m");
         assertThat(run.out()).contains("Node one (m-S0) is drained.");
+    }
+
+    @Test
+    void namesTheRunsForWhichADrainWaits() {
+        String run = ",\"finishing\":[{\"name\":\"run 7 of job report\",\"text\":\"run 7 of job report has run for 3 min\"}]";
+        door.on("GET /mesos/state", 200, "{\"slaves\":[" + node("m-S0", "one", "\"active\":true" + run) + "]}");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--deadline=20m").out())
+                .contains("would wait: run 7 of job report has run for 3 min, and would be stopped after 20m of the drain");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--json").out()).containsPattern("stops_in_seconds\" ?: ?3600");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--finish-limit=0").out()).doesNotContain("would wait");
+        assertThat(door.bodies(CALLS)).isEmpty();
+
+        nodes(",\"deactivated\":true,\"drain_info\":{\"state\":\"DRAINING\"}" + run);
+        assertThat(CommandRun.of(door, "node", "drain", "one").out()).contains("\n  run 7 of job report has run for 3 min");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--json").out()).contains("\"run 7 of job report\"");
+        CommandRun late = CommandRun.of(door, "node", "drain", "one", "--wait", "--timeout=1s");
+        assertThat(late.err()).contains("run 7 of job report has run for 3 min", "timed out after 1 s");
     }
 
     @Test

@@ -6,25 +6,34 @@ import io.slipway.master.agents.DrainPace.Candidate;
 import io.slipway.master.agents.DrainPace.Count;
 import io.slipway.master.agents.DrainPace.Ref;
 import io.slipway.master.agents.DrainPace.Work;
+import io.slipway.master.agents.Finishing;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.tasks.Task;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.KillPolicy;
+import io.slipway.mesosapi.TaskGroup;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.replication.FormatLevel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +46,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Tasks that run on every node, such as collectors of logs, serve the others. Their turn starts when those have
  * gone.
+ *
+ * <p>A drain with a finish limit waits for {@link Finishing} tasks. These may need a database or their controller on
+ * the same agent, which cannot move. So the turn of tasks with data starts after them, or at half of the deadline.
  */
 final class Drains {
     private static final Logger LOG = LoggerFactory.getLogger(Drains.class);
 
     private static final Duration NOTE_EVERY = Duration.ofMinutes(1);
+
+    /** The pool of a build agent may have missed the notice, and would go on giving it builds. */
+    private static final Duration REMIND_EVERY = Duration.ofSeconds(30);
 
     private final State state;
     private final Offering offering;
@@ -53,6 +68,14 @@ final class Drains {
 
     /** The agents whose present pace includes the tasks that run on every node. */
     private final Set<AgentId> inLastTurn = new HashSet<>();
+
+    /** The agents whose present pace leaves out the tasks with data. */
+    private final Set<AgentId> sparingData = new HashSet<>();
+
+    /** When frameworks were last told of the drain. */
+    private final Map<AgentId, Long> notifiedAt = new HashMap<>();
+
+    private int formatLevel = FormatLevel.FIRST;
 
     Drains(State state, Offering offering, TaskFlow taskFlow, AgentMonitor agentMonitor) {
         this.state = state;
@@ -70,13 +93,27 @@ final class Drains {
                 "agent {} is {}",
                 id,
                 deactivation.drain() == null ? "deactivated" : "draining: " + deactivation.drain());
-        state.out.record(new RegistryRecord.AgentDeactivation(id, deactivation));
-        state.deactivations.put(id, deactivation);
+        store(id, deactivation);
         state.out.note(deactivation.drain() == null ? "agent-deactivated" : "agent-drain", "agent", id.value());
         paces.remove(id);
         startedAt.remove(id);
         review(id);
         return true;
+    }
+
+    /** Sets what the log may contain. */
+    void formatLevel(int level) {
+        formatLevel = level;
+    }
+
+    /** Until an upgrade is finalized, only this leader knows the finish limit. */
+    private void store(AgentId id, Deactivation deactivation) {
+        Deactivation.Drain drain = deactivation.drain();
+        Deactivation stored = drain == null || formatLevel >= Deactivation.Drain.FINISH_LEVEL
+                ? deactivation
+                : new Deactivation(drain.withFinishLimit(null), deactivation.drained());
+        state.out.record(new RegistryRecord.AgentDeactivation(id, stored));
+        state.deactivations.put(id, deactivation);
     }
 
     /** Reactivates an agent. Returns false if it is unknown. */
@@ -99,6 +136,8 @@ final class Drains {
     void tick(Moment moment) {
         paces.keySet().retainAll(state.deactivations.keySet());
         inLastTurn.retainAll(paces.keySet());
+        sparingData.retainAll(paces.keySet());
+        notifiedAt.keySet().retainAll(paces.keySet());
         startedAt.keySet().retainAll(state.deactivations.keySet());
         for (Map.Entry<AgentId, Deactivation> entry : List.copyOf(state.deactivations.entrySet())) {
             Agent agent = state.agents.find(entry.getKey());
@@ -106,28 +145,23 @@ final class Drains {
             if (drain == null || entry.getValue().drained()) {
                 continue;
             }
-            if (drain.deadline() != null) {
-                recordElapsed(entry.getKey(), drain, drain.deadline(), moment);
-            }
+            Stream.of(drain.deadline(), drain.finishLimit())
+                    .filter(limit -> limit != null && limit.compareTo(drain.spent()) > 0)
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(limit -> recordElapsed(entry.getKey(), drain, limit, moment));
             if (agent != null) {
                 advance(agent, drain, moment);
             }
         }
     }
 
-    /**
-     * Records how much of the deadline has passed, for the next master: every minute, or every tenth of a shorter
-     * deadline.
-     */
-    private void recordElapsed(AgentId id, Deactivation.Drain drain, Duration deadline, Moment moment) {
+    /** Records the time that has passed, for the next master: every minute, or every tenth of a shorter limit. */
+    private void recordElapsed(AgentId id, Deactivation.Drain drain, Duration limit, Moment moment) {
         Duration passed = Duration.ofNanos(moment.nanos() - startedAt(id, drain, moment));
-        Duration step = deadline.dividedBy(10);
+        Duration step = limit.dividedBy(10);
         Duration often = step.compareTo(NOTE_EVERY) < 0 ? step : NOTE_EVERY;
-        boolean over = drain.spent().compareTo(deadline) >= 0;
-        if (!over && passed.minus(drain.spent()).compareTo(often) >= 0) {
-            Deactivation noted = new Deactivation(drain.withSpent(passed), false);
-            state.out.record(new RegistryRecord.AgentDeactivation(id, noted));
-            state.deactivations.put(id, noted);
+        if (passed.minus(drain.spent()).compareTo(often) >= 0) {
+            store(id, new Deactivation(drain.withSpent(passed), false));
         }
     }
 
@@ -143,11 +177,14 @@ final class Drains {
         }
         long taken = startedAt(agent.id(), drain, moment);
         long deadline = drain.deadline() == null ? Long.MAX_VALUE : taken + State.nanos(drain.deadline());
-        List<Task> first = all.stream().filter(task -> !isOnEveryNode(task)).toList();
-        List<Task> tasks = first.isEmpty() || moment.nanos() >= deadline ? all : first;
-        if (tasks.size() > first.size() && inLastTurn.add(agent.id())) {
-            paces.remove(agent.id());
-        }
+        List<Task> finishing = all.stream()
+                .filter(task -> drain.finishLimit() != null
+                        && Finishing.of(task, moment.now(), null).isPresent())
+                .toList();
+        long finishBy = taken + State.nanos(finishTime(drain));
+        boolean waits = !finishing.isEmpty() && moment.nanos() < finishBy;
+        boolean early = drain.deadline() == null || moment.nanos() < taken + (deadline - taken) / 2;
+        List<Task> tasks = turn(agent.id(), all, waits && early ? finishing : List.of(), moment.nanos() >= deadline);
         DrainPace pace = paces.get(agent.id());
         if (pace == null) {
             if (isFleetIncomplete(moment) && moment.nanos() < deadline) {
@@ -156,7 +193,56 @@ final class Drains {
             pace = new DrainPace(drain.maxParallel(), moment.nanos(), deadline);
             paces.put(agent.id(), pace);
             notifyFrameworks(tasks, agent, moment);
+        } else if (waits && moment.nanos() - notifiedAt.getOrDefault(agent.id(), taken) >= REMIND_EVERY.toNanos()) {
+            notifyFrameworks(finishing, agent, moment);
         }
+        for (Task task : finishing) {
+            pace.letFinish(ref(task), finishBy);
+        }
+        kill(agent, tasks, pace, drain, moment);
+    }
+
+    /** After this time from its start, a drain no longer waits for tasks to finish. */
+    private static Duration finishTime(Deactivation.Drain drain) {
+        Duration limit = Objects.requireNonNullElse(drain.finishLimit(), Duration.ZERO);
+        return drain.deadline() != null && drain.deadline().compareTo(limit) < 0 ? drain.deadline() : limit;
+    }
+
+    /**
+     * The tasks whose turn has started. Each turn gets a new pace.
+     *
+     * @param awaited the tasks for which those with data wait
+     */
+    private List<Task> turn(AgentId id, List<Task> all, List<Task> awaited, boolean late) {
+        List<Task> first = all.stream().filter(task -> !isOnEveryNode(task)).toList();
+        List<Task> tasks = first.isEmpty() || late ? all : first;
+        List<Task> now = tasks.stream()
+                .filter(task -> awaited.isEmpty() || awaited.contains(task) || !hasData(task, all))
+                .toList();
+        if (now.size() < tasks.size()) {
+            sparingData.add(id);
+        } else if (sparingData.remove(id)) {
+            paces.remove(id);
+        }
+        if (tasks.size() > first.size() && inLastTurn.add(id)) {
+            paces.remove(id);
+        }
+        return now;
+    }
+
+    /** Whether the task, or another of its group, has a volume or writes to a path of the machine. */
+    private static boolean hasData(Task task, List<Task> all) {
+        TaskGroup group = task.info().group();
+        return (group == null ? Stream.of(task) : all.stream().filter(one -> group.equals(one.info().group())))
+                .map(Task::info)
+                .anyMatch(info -> !info.volumes().isEmpty()
+                        || Stream.ofNullable(info.container())
+                                .flatMap(container -> container.mounts().stream())
+                                .anyMatch(mount -> !mount.readOnly()
+                                        && !(mount.source() instanceof ContainerInfo.Source.GroupFolder)));
+    }
+
+    private void kill(Agent agent, List<Task> tasks, DrainPace pace, Deactivation.Drain drain, Moment moment) {
         List<Candidate> candidates = new ArrayList<>();
         for (Task task : tasks) {
             if (!task.state().terminal() && !Executors.isBusy(task, tasks)) {
@@ -195,6 +281,7 @@ final class Drains {
     }
 
     private void notifyFrameworks(List<Task> tasks, Agent agent, Moment moment) {
+        notifiedAt.put(agent.id(), moment.nanos());
         for (Task task : tasks) {
             Framework framework = state.frameworks.find(task.frameworkId());
             if (framework != null && !task.state().terminal()) {
@@ -204,25 +291,47 @@ final class Drains {
         }
     }
 
+    /** The tasks of an agent that end by themselves, the oldest first. */
+    List<Finishing> finishing(AgentId id, Moment moment) {
+        Deactivation.Drain drain =
+                state.deactivations.getOrDefault(id, Deactivation.WITHOUT_DRAIN).drain();
+        Duration left = drain == null
+                ? Duration.ZERO
+                : finishTime(drain)
+                        .minusNanos(moment.nanos()
+                                - startedAt.getOrDefault(id, moment.nanos() - State.nanos(drain.spent())));
+        Duration stopsIn = left.isNegative() || left.isZero() ? null : left;
+        return state.tasks.on(id).stream()
+                .flatMap(task -> Finishing.of(task, moment.now(), stopsIn).stream())
+                .sorted(Comparator.comparing(Finishing::age).reversed())
+                .toList();
+    }
+
     /** Why tasks of a draining agent were not killed yet: the reasons with the tasks that they apply to. */
     List<String> waitReasons(AgentId id, Moment moment) {
         DrainPace pace = paces.get(id);
         if (pace == null) {
             return List.of();
         }
+        Map<TaskId, String> awaited = new LinkedHashMap<>();
+        finishing(id, moment).stream()
+                .filter(one -> one.stopsIn() != null)
+                .forEach(one -> awaited.put(one.task(), one.sentence()));
         Map<String, List<Task>> reasons = new TreeMap<>();
-        for (Task task : state.tasks.on(id)) {
-            if (!task.state().terminal()) {
-                reasons.computeIfAbsent(
-                                isOnEveryNode(task) && !inLastTurn.contains(id)
-                                        ? "runs on every node, and ends after the other tasks"
-                                        : pace.why(new Candidate(ref(task), work(task)), moment.nanos()),
-                                unused -> new ArrayList<>())
-                        .add(task);
+        List<Task> all = state.tasks.on(id);
+        for (Task task : all) {
+            if (!task.state().terminal() && !awaited.containsKey(task.id())) {
+                String why = isOnEveryNode(task) && !inLastTurn.contains(id)
+                        ? "runs on every node, and ends after the other tasks"
+                        : sparingData.contains(id) && hasData(task, all)
+                                ? "has data here, and stops after the builds and jobs"
+                                : pace.why(new Candidate(ref(task), work(task)), moment.nanos());
+                reasons.computeIfAbsent(why, unused -> new ArrayList<>()).add(task);
             }
         }
-        return reasons.entrySet().stream()
-                .map(one -> describe(one.getValue()) + " " + one.getKey())
+        return Stream.concat(
+                        awaited.values().stream(),
+                        reasons.entrySet().stream().map(one -> describe(one.getValue()) + " " + one.getKey()))
                 .toList();
     }
 
@@ -265,9 +374,7 @@ final class Drains {
     private void finish(Agent agent, Deactivation.Drain drain, Moment moment) {
         LOG.info("agent {} is drained", agent);
         state.out.note("agent-drained", "agent", agent.id().value());
-        Deactivation done = new Deactivation(drain, true);
-        state.out.record(new RegistryRecord.AgentDeactivation(agent.id(), done));
-        state.deactivations.put(agent.id(), done);
+        store(agent.id(), new Deactivation(drain, true));
         paces.remove(agent.id());
         if (drain.markGone()) {
             agentMonitor.removeByOperator(agent.id(), moment);

@@ -315,7 +315,10 @@ public final class Master implements MasterAccess, AutoCloseable {
      */
     @Override
     public CompletableFuture<Boolean> deactivate(AgentId id, Function<Instant, Deactivation> deactivation) {
-        return change((present, moment) -> present.deactivate(id, deactivation.apply(moment.now()), moment));
+        return change((present, moment) -> {
+            present.formatLevel(shell.formatLevel());
+            return present.deactivate(id, deactivation.apply(moment.now()), moment);
+        });
     }
 
     @Override
@@ -480,6 +483,7 @@ public final class Master implements MasterAccess, AutoCloseable {
             if (shell.formatLevel() >= LaunchSeals.FORMAT_LEVEL) {
                 present.beginSealing(ids);
             }
+            present.formatLevel(shell.formatLevel());
             present.tick(moment);
             agentHosts = present.agentHosts();
             publicHosts = present.publicHosts();

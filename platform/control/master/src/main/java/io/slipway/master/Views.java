@@ -1,6 +1,7 @@
 package io.slipway.master;
 
 import io.slipway.master.agents.Agent;
+import io.slipway.master.agents.Finishing;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Registry;
@@ -62,7 +63,12 @@ final class Views {
                 state.begin.now(),
                 moment.now(),
                 state.agents.registered().stream()
-                        .map(agent -> view(agent, used, offered, drains.waitReasons(agent.id(), moment)))
+                        .map(agent -> view(
+                                agent,
+                                used,
+                                offered,
+                                drains.waitReasons(agent.id(), moment),
+                                drains.finishing(agent.id(), moment)))
                         .toList(),
                 state.agents.awaited(),
                 List.copyOf(state.registry.unreachable().values()),
@@ -124,7 +130,7 @@ final class Views {
 
     /** An agent as if nothing of it were used or offered. */
     AgentView withoutUse(Agent agent) {
-        return view(agent, Map.of(), Map.of(), List.of());
+        return view(agent, Map.of(), Map.of(), List.of(), List.of());
     }
 
     /** A framework without its tasks and offers. */
@@ -146,7 +152,11 @@ final class Views {
     }
 
     private AgentView view(
-            Agent agent, Map<AgentId, ResourceSum> used, Map<AgentId, ResourceSum> offered, List<String> drainWaits) {
+            Agent agent,
+            Map<AgentId, ResourceSum> used,
+            Map<AgentId, ResourceSum> offered,
+            List<String> drainWaits,
+            List<Finishing> finishing) {
         return new AgentView(
                 agent.id(),
                 agent.info().withResources(state.total(agent.info())),
@@ -157,6 +167,7 @@ final class Views {
                 state.addressProblems.containsKey(Agent.address(agent.info())),
                 state.deactivations.get(agent.id()),
                 drainWaits,
+                finishing,
                 total(used.get(agent.id())),
                 total(offered.get(agent.id())),
                 priorities.free(agent),

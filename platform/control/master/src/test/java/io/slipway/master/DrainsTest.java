@@ -9,6 +9,7 @@ import io.slipway.master.testing.FakeAgent;
 import io.slipway.master.testing.FakeFramework;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.KillPolicy;
@@ -212,6 +213,7 @@ class DrainsTest {
         assertThat(call("DRAIN_AGENT", ",\"max_parallel\":0").text())
                 .contains("drain_agent.max_parallel: 0; expected 1 or more");
         assertThat(call("DRAIN_AGENT", ",\"deadline\":5").text()).contains("deadline: 5; expected {\"nanoseconds\"");
+        assertThat(call("DRAIN_AGENT", ",\"finish_limit\":{\"nanoseconds\":-1}").text()).contains("finish_limit: PT-0.000000001S; expected 0 or more");
         HttpResponse.Full unknown =
                 post("{\"type\":\"DEACTIVATE_AGENT\",\"deactivate_agent\":{\"agent_id\":{\"value\":\"x\"}}}");
         assertThat(unknown.status()).isEqualTo(400);
@@ -243,5 +245,114 @@ class DrainsTest {
         framework.events.clear();
         List<ToAgent> unused = agent.take(ToAgent.class);
         return task;
+    }
+
+    private static final String TEN_MINUTES = ",\"finish_limit\":{\"nanoseconds\":600000000000}";
+
+    private static TaskInfo asRun(TaskInfo task) {
+        return task.withCommand(task.command().withEnvironment(Map.of("SLIPWAY_JOB_ID", "report", "SLIPWAY_JOB_RUN", task.taskId().value())));
+    }
+
+    private TaskInfo task(String id) {
+        return FakeFramework.task(id, agent.id(), "cpus:0.5;mem:64");
+    }
+
+    private void start(TaskInfo... tasks) {
+        framework.launch(framework.takeOffer(), Duration.ZERO, tasks);
+        for (TaskInfo task : tasks) {
+            framework.acknowledge(agent.report(task, TaskState.TASK_RUNNING));
+        }
+        framework.events.clear();
+    }
+
+    private List<String> killedAfter(int seconds) {
+        bench.pass(Duration.ofSeconds(seconds));
+        return agent.take(ToAgent.Kill.class).stream().map(kill -> kill.taskId().value()).distinct().toList();
+    }
+
+    private List<String> told() {
+        return framework.take(Event.Update.class).stream()
+                .filter(update -> update.status().reason() == Reason.REASON_AGENT_DRAINING)
+                .map(update -> update.status().taskId().value())
+                .distinct()
+                .toList();
+    }
+
+    private void failOver() {
+        bench.restart();
+        agent.register();
+        framework.subscribe();
+    }
+
+    @Test
+    void runsAndBuildsFinishUpToTheirLimitWhileOtherTasksMove() {
+        start(
+                asRun(task("r1")),
+                asRun(task("r2")),
+                task("build").withLabels(Map.of("JENKINS_CONTROLLER", "/ci")),
+                task("driver").withLabels(Map.of(TaskInfo.FINISHES_LABEL, "Spark driver 7")),
+                task("web"));
+        bench.pass(Duration.ofMinutes(3));
+        assertThat(answer(HttpRequest.get("/state")).text()).contains("\"text\":\"run r1 of job report has run for 3 min\"");
+        assertThat(slaves()).doesNotContain("finishing");
+
+        call("DRAIN_AGENT", TEN_MINUTES + ",\"max_parallel\":1");
+        assertThat(killedAfter(70)).containsExactly("web");
+        assertThat(slaves())
+                .contains("run r1 of job report has run for 4 min, and is stopped in 8 min unless it ends", "\"stops_in_seconds\":530")
+                .contains("build agent build of /ci has run for", "Spark driver 7 has run for");
+        told();
+        assertThat(killedAfter(525)).containsExactly("web");
+        assertThat(told()).as("reminded").containsExactlyInAnyOrder("r1", "r2", "build", "driver");
+        assertThat(killedAfter(7)).contains("r1", "r2", "build", "driver");
+        assertThat(slaves()).doesNotContain("finishing");
+    }
+
+    @Test
+    void withoutALimitARunIsKilledLikeAnyTask() {
+        start(asRun(task("r1")));
+        call("DRAIN_AGENT", "");
+        assertThat(slaves()).doesNotContain("finishing", "finish_limit");
+        assertThat(killedAfter(58)).isEmpty();
+        assertThat(killedAfter(4)).containsExactly("r1");
+    }
+
+    private TaskInfo database() {
+        return task("db").mounting(List.of(new ContainerInfo.Mount("data", false, new ContainerInfo.Source.HostPath("/srv/db"))));
+    }
+
+    @Test
+    void aTaskWithDataServesTheRunAndGetsItsNoticeAfterwards() {
+        TaskInfo run = asRun(task("r1"));
+        start(run, database());
+        call("DRAIN_AGENT", TEN_MINUTES);
+        assertThat(killedAfter(300)).isEmpty();
+        assertThat(told()).containsExactly("r1");
+        assertThat(slaves()).contains("task db of framework test has data here, and stops after the builds and jobs");
+
+        framework.acknowledge(agent.report(run, TaskState.TASK_FINISHED));
+        assertThat(killedAfter(58)).isEmpty();
+        assertThat(told()).containsExactly("db");
+        assertThat(killedAfter(5)).containsExactly("db");
+    }
+
+    @Test
+    void theDeadlineEndsTheWaitAndLeavesHalfOfItToTasksWithData() {
+        start(asRun(task("r1")), database());
+        call("DRAIN_AGENT", TEN_MINUTES + ",\"deadline\":{\"nanoseconds\":200000000000}");
+        assertThat(slaves()).contains("\"stops_in_seconds\":200");
+        assertThat(killedAfter(158)).isEmpty();
+        assertThat(killedAfter(38)).containsExactly("db");
+        assertThat(killedAfter(6)).contains("r1");
+    }
+
+    @Test
+    void theFinishLimitContinuesAfterAFailover() {
+        start(asRun(task("r1")));
+        call("DRAIN_AGENT", TEN_MINUTES);
+        assertThat(killedAfter(400)).isEmpty();
+        failOver();
+        assertThat(killedAfter(195)).isEmpty();
+        assertThat(killedAfter(60)).containsExactly("r1");
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.problems;
 
+import io.slipway.master.agents.Finishing;
 import io.slipway.master.health.NodeHealth;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.view.AgentView;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +48,8 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
 
     private static final Duration DRAINING = Duration.ofMinutes(5);
     private static final double FREE_SHARE = 0.15;
+    private static final double ENFORCED_FREE_SHARE = 0.25;
+    private static final double ENFORCED_CRITICAL_SHARE = 0.1;
     private static final double FREE_TO_END = 1.2;
     private static final long GIB = 1L << 30;
     private static final long DISK_FREE_MAX = 20 * GIB;
@@ -79,14 +83,15 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
 
     /** A drain that has long been waiting for something. */
     static Optional<Finding> drain(AgentView agent) {
+        String work = agent.finishing().stream()
+                .filter(one -> one.stopsIn() != null)
+                .map(Finishing::sentence)
+                .collect(Collectors.joining("; "));
         return agent.drainWaits().stream()
                 .findFirst()
-                .map(why -> new Finding(
-                        Problem.warning(
-                                "drain-waiting",
-                                agent.info().hostname(),
-                                "its drain does not end: " + why,
-                                "slipway node list"),
+                .map(why -> work.isEmpty() ? "its drain does not end: " + why : "its drain waits: " + work)
+                .map(cause -> new Finding(
+                        Problem.warning("drain-waiting", agent.info().hostname(), cause, "slipway node list"),
                         SOURCE,
                         DRAINING));
     }
@@ -100,7 +105,8 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
                             space,
                             !unit.healthy() && space.equals(unit.spaces().get(0)))
                     : volume(node, space);
-            double wanted = Math.min(space.sizeBytes() * FREE_SHARE, space.isDisk() ? DISK_FREE_MAX : Double.MAX_VALUE);
+            double share = space.remedy() == null ? FREE_SHARE : ENFORCED_FREE_SHARE;
+            double wanted = Math.min(space.sizeBytes() * share, space.isDisk() ? DISK_FREE_MAX : Double.MAX_VALUE);
             if (space.freeBytes() < wanted * (open.test(full.onNode(node.ip())) ? FREE_TO_END : 1)) {
                 found.add(full);
             }
@@ -112,7 +118,7 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
     }
 
     private static boolean explains(Problem problem, UnitHealth unit) {
-        return problem.isCritical() || unit.output().startsWith(problem.cause());
+        return (problem.isCritical() && !problem.kind().equals("volume-full")) || unit.output().startsWith(problem.cause());
     }
 
     /** @param pressed whether the node itself finds the disk too full */
@@ -131,11 +137,16 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
                 .criticalIf(pressed || disk.freeBytes() < disk.reserveBytes());
     }
 
-    /** Never critical: nothing stops a task at the size of its volume. */
+    /** Only critical where a task is stopped at the size of its volume. */
     private static Problem volume(NodeHealth node, Space volume) {
         Optional<String> app = TaskOwner.ofTask(volume.task()).map(TaskOwner::path);
+        boolean over = volume.usedBytes() > volume.sizeBytes();
+        String advice = volume.remedy() == null
+                ? "delete data or raise its size"
+                : (over ? "its task cannot run; " : "its task is stopped at that size, so delete data, or ")
+                        + volume.remedy();
         String cause = "a volume on " + node.ip() + " holds " + size(volume.usedBytes()) + " of "
-                + size(volume.sizeBytes()) + "; delete data or raise its size (" + volume.name() + ")";
+                + size(volume.sizeBytes()) + "; " + advice + " (" + volume.name() + ")";
         String noun = volume.task().contains("._app") || volume.task().contains("@") ? "app" : "pod";
         return Problem.warning(
                         "volume-full",
@@ -143,7 +154,9 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
                         cause,
                         app.map(id -> "slipway " + noun + " show " + id).orElse("slipway top"))
                 .withPart(volume.name())
-                .withPath(app.orElse(""));
+                .withPath(app.orElse(""))
+                .criticalIf(volume.remedy() != null
+                        && volume.freeBytes() < volume.sizeBytes() * ENFORCED_CRITICAL_SHARE);
     }
 
     private static String size(long bytes) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,9 +47,14 @@ final class PlannedWork {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         drains.observe(draining, nanos);
-        draining.stream()
-                .filter(agent -> !drains.hasLasted(agent, DRAIN_MAX))
-                .forEach(agent -> drainedNanos.put(agent, nanos));
+        deactivations.forEach((agent, state) -> {
+            Deactivation.Drain drain = state.drain();
+            if (drain != null
+                    && !drains.hasLasted(
+                            agent, DRAIN_MAX.plus(Objects.requireNonNullElse(drain.finishLimit(), Duration.ZERO)))) {
+                drainedNanos.put(agent, nanos);
+            }
+        });
         drainedNanos.values().removeIf(last -> nanos - last > RETURN.toNanos());
         Map<PathId, AppState> next = new HashMap<>();
         apps.forEach(app -> next.put(

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -257,6 +258,21 @@ class ClusterProblemsTest {
         assertThat(after(310)).extracting(Problem::kind).containsExactly("job-failed", "job-waiting");
         run("4", Run.Outcome.SUCCESS, "");
         assertThat(after(4)).isEmpty();
+    }
+
+    private List<Problem> withVolume(long usedMb, @Nullable String remedy) {
+        node("agent", true, UNIT.well("").withSpaces(List.of(new Space("v1", "shop_db.instance-1._app.1", usedMb * MIB, 100 * MIB, remedy))));
+        return after(10);
+    }
+
+    @Test
+    void anEnforcedVolumeWarnsEarlierAndBecomesCritical() {
+        assertThat(withVolume(80, null)).isEmpty();
+        assertThat(withVolume(75, "grow it")).isEmpty();
+        assertThat(withVolume(76, "grow it")).extracting(Problem::isCritical).containsExactly(false);
+        assertThat(withVolume(91, "grow it")).extracting(Problem::isCritical).containsExactly(true);
+        assertThat(withVolume(120, "grow it").get(0).cause()).contains("holds 120 MiB of 100 MiB; its task cannot run; grow it");
+        assertThat(withVolume(120, null)).extracting(Problem::isCritical).containsExactly(false);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
 import io.slipway.node.process.OverloadLimits;
 import io.slipway.resources.Resources;
-import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.config.Values;
 import io.slipway.runtime.jdk.JavaSource;
@@ -111,7 +110,8 @@ public record AgentSettings(
                         values.get(AgentKeys.CAP_CPU),
                         values.get(AgentKeys.MAX_PROCESSES),
                         usual.logBytes(),
-                        usual.logFiles()),
+                        usual.logFiles(),
+                        values.get(AgentKeys.ENFORCE_DISK)),
                 values.get(AgentKeys.SANDBOX_MAX_AGE),
                 values.get(AgentKeys.SANDBOX_MAX_NUMBER),
                 docker(),

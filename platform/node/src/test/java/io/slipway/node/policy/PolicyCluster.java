@@ -63,7 +63,7 @@ public final class PolicyCluster implements Node {
     final EventLoop frameworks;
     private final ProcessContext process;
     private final Path folder;
-    private final AgentGateway gateway;
+    final AgentGateway gateway;
     private final String url;
     private final HttpTransport network;
     private final Map<String, String> tokens = new ConcurrentHashMap<>();

@@ -322,6 +322,20 @@ final class DockerContainer implements Container {
         return measuring.copy().completeOnTimeout(usage(Json.object()), USAGE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
+    @Override
+    public CompletableFuture<Long> layerBytes() {
+        CompletableFuture<Long> size = new CompletableFuture<>();
+        engine.run(() -> {
+            try {
+                size.complete(engine.get(path + "/json?size=1").path("SizeRw").asLong());
+            } catch (EngineException e) {
+                LOG.debug("cannot measure the layer of {}", spec, e);
+                size.complete(0L);
+            }
+        });
+        return size;
+    }
+
     private CompletableFuture<ContainerUsage> measure() {
         CompletableFuture<ContainerUsage> usage = new CompletableFuture<>();
         engine.run(() -> {

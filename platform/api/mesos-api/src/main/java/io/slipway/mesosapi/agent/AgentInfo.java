@@ -17,6 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record AgentInfo(
         @Nullable AgentId id, String hostname, int port, Resources resources, Attributes attributes, String version) {
+    /** The attribute of agents with the setting of this name. */
+    public static final String ENFORCE_DISK_ATTRIBUTE = "enforce-disk";
+
+    /** Whether it stops tasks that exceed their disk. */
+    public boolean enforcesDisk() {
+        return attributes.values().containsKey(ENFORCE_DISK_ATTRIBUTE);
+    }
+
     /** The version without the commit. */
     public String release() {
         return version.split("\\+", 2)[0];

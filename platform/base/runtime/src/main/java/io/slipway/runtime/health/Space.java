@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How full a disk or a persistent volume is.
@@ -11,9 +12,15 @@ import java.nio.file.Path;
  * @param name the mount point of a disk, or the id of a volume
  * @param task the task that last used the volume; empty for a disk
  * @param usedBytes of a volume, this can be more than its size
+ * @param remedy how to give a volume more, for people; null unless tasks are stopped at its size
  */
-public record Space(String name, String task, long usedBytes, long sizeBytes) {
+public record Space(String name, String task, long usedBytes, long sizeBytes, @Nullable String remedy) {
     private static final long RESERVE_MAX = 2L << 30;
+
+    /** One whose size is not enforced. */
+    public Space(String name, String task, long usedBytes, long sizeBytes) {
+        this(name, task, usedBytes, sizeBytes, null);
+    }
 
     /** Measures the disk that has this folder. Blocks. */
     public static Space ofDisk(Path folder) throws IOException {

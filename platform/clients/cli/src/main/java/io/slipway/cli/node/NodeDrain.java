@@ -2,6 +2,7 @@ package io.slipway.cli.node;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
+import io.slipway.cli.command.FinishLimit;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Node;
@@ -11,13 +12,17 @@ import io.slipway.deploy.watch.Poller;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Moves all tasks off a node. */
 @Command(
@@ -25,11 +30,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves all tasks off a node.",
             "The node gets no new tasks until it is activated. Instances of the same app are stopped one"
-                    + " at a time, each after the previous one has been replaced."
+                    + " at a time, each after the previous one has been replaced. Running builds and jobs may finish."
         },
         footer = {
             "%nExamples:",
             "  slipway node drain node-3",
+            "  slipway node drain node-3 --finish-limit 3h --dry-run",
             "  slipway node drain node-3 --deadline 30m --wait --timeout 40m",
             "  slipway node drain node-3 --max-parallel 10 --max-grace 1m --gone"
         })
@@ -72,8 +78,18 @@ final class NodeDrain extends ApiCommand {
             paramLabel = "TIME",
             defaultValue = "1h",
             converter = DurationConverter.class,
-            description = "With --wait: maximum time, such as 90s or 10m. Default: ${DEFAULT-VALUE}.")
+            description = "With --wait: maximum time, such as 90s or 10m. Default: ${DEFAULT-VALUE}, plus"
+                    + " --finish-limit if builds or jobs are running.")
     private Duration timeout = Duration.ofHours(1);
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Mixin
+    private final FinishLimit finishLimit = new FinishLimit();
+
+    @Option(names = "--dry-run", description = "Show for which builds and jobs it would wait, without draining.")
+    private boolean dryRun;
 
     NodeDrain(Context context) {
         super(context);
@@ -86,6 +102,10 @@ final class NodeDrain extends ApiCommand {
         }
         Duration wait = waitFor == null ? null : waitFor.isEmpty() ? timeout : limit(waitFor);
         Node node = NodeLookup.get(client(), name);
+        if (dryRun) {
+            preview(node);
+            return;
+        }
         if (gone) {
             guard().losingNode(node.id());
         } else {
@@ -102,22 +122,53 @@ final class NodeDrain extends ApiCommand {
                                 Optional.ofNullable(maxGrace),
                                 Optional.ofNullable(deadline),
                                 maxParallel == null ? OptionalInt.empty() : OptionalInt.of(maxParallel),
-                                gone));
+                                gone),
+                        finishLimit.value());
         if (wait != null) {
+            boolean usual = "".equals(waitFor)
+                    && !Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption("--timeout");
             new Poller(context())
                     .until(
                             "node " + NodeLookup.name(node) + " to drain",
-                            wait,
+                            usual && !awaited(node).isEmpty() ? wait.plus(finishLimit.value()) : wait,
                             () -> poll(node.id()),
                             () -> remaining(node));
         }
+        report(node, wait != null);
+    }
+
+    private void report(Node node, boolean drained) {
+        List<Node.Finishing> awaited = drained ? List.of() : awaited(node);
         if (json()) {
-            terminal().json(Json.object().with("node", node.id()).with("state", wait == null ? "draining" : "drained"));
-        } else if (wait == null) {
+            Json result = Json.object().with("node", node.id()).with("state", drained ? "drained" : "draining");
+            Json list = Json.array(awaited.stream().map(Node.Finishing::json).toList());
+            terminal().json(awaited.isEmpty() ? result : result.with("finishing", list));
+        } else if (!drained) {
             terminal().line("Node " + NodeLookup.name(node) + " is draining; 'slipway node list' shows its state.");
+            awaited.forEach(one -> terminal().line("  " + one.text()));
         } else {
             terminal().line("Node " + NodeLookup.name(node) + " is drained.");
         }
+    }
+
+    private void preview(Node node) {
+        List<Json> awaited =
+                finishLimit.preview(client().nodes().finishing().getOrDefault(node.hostname(), List.of()), deadline);
+        if (json()) {
+            Json result = Json.object().with("node", node.id()).with("dryRun", true);
+            terminal().json(result.with("finishing", Json.array(awaited)));
+        } else {
+            terminal().line("Would drain " + NodeLookup.name(node) + ".");
+            FinishLimit.lines(awaited).forEach(line -> terminal().line("  " + line));
+        }
+    }
+
+    private List<Node.Finishing> awaited(Node node) {
+        return find(node.id()).map(Node::finishing).orElse(List.of());
+    }
+
+    private Optional<Node> find(String id) {
+        return client().nodes().list().stream().filter(one -> one.id().equals(id)).findFirst();
     }
 
     private static Duration limit(String text) {
@@ -129,13 +180,14 @@ final class NodeDrain extends ApiCommand {
     }
 
     private Poller.Status poll(String id) {
-        Optional<Node> node = client().nodes().list().stream()
-                .filter(one -> one.id().equals(id))
-                .findFirst();
+        Optional<Node> node = find(id);
         if (node.isEmpty()) {
             return gone
                     ? Poller.Status.done("gone")
                     : Poller.Status.pending("the node is not registered with the master at the moment");
+        }
+        if (!node.get().finishing().isEmpty()) {
+            return Poller.Status.pending(node.get().awaited());
         }
         return node.get().state().equals("drained")
                 ? Poller.Status.done("drained")

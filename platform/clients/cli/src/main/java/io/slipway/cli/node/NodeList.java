@@ -54,6 +54,7 @@ final class NodeList extends ApiCommand {
             if (node.borrowed("cpus") + node.borrowed("mem") > 0) {
                 terminal().line(node.hostname() + " has lent " + lent(node, "cpus") + " CPUs and " + lent(node, "mem"));
             }
+            node.drainWaits().forEach(why -> terminal().line(node.hostname() + " is draining: " + why));
             if (node.active() && !node.notOffered().isEmpty()) {
                 terminal().line(node.hostname() + " gets no new tasks: " + node.notOffered());
             }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *       killed by other drains.
  *   <li>If fewer than wanted are healthy for {@link #SETTLING}, and not because of a drain, that becomes the wanted
  *       number.
+ *   <li>A task that {@linkplain #letFinish may finish} is only killed at its limit.
  *   <li>At the deadline, all remaining tasks are killed.
  * </ol>
  *
@@ -50,6 +51,7 @@ public final class DrainPace {
     private final long deadlineNanos;
     private final Map<Work, Wanted> wanted = new HashMap<>();
     private final Set<Work> movedByFramework = new HashSet<>();
+    private final Map<Ref, Long> finishBy = new HashMap<>();
     private final Map<Ref, Ending> endings = new HashMap<>();
 
     /** The tasks of one framework with the same name. */
@@ -104,10 +106,10 @@ public final class DrainPace {
         for (Candidate task : tasks) {
             Ending ending = endings.get(task.ref());
             boolean due =
-                    ending == null ? mayEnd(task.work(), nowNanos) : nowNanos - ending.toldNanos() >= REPEAT.toNanos();
+                    ending == null ? mayEnd(task, nowNanos) : nowNanos - ending.toldNanos() >= REPEAT.toNanos();
             if (due) {
-                endings.put(
-                        task.ref(), new Ending(task.work(), ending == null ? nowNanos : ending.firstNanos(), nowNanos));
+                Ending next = new Ending(task.work(), ending == null ? nowNanos : ending.firstNanos(), nowNanos);
+                endings.put(task.ref(), finishBy.containsKey(task.ref()) ? replaced(next) : next);
                 kills.add(task.ref());
             }
         }
@@ -117,6 +119,11 @@ public final class DrainPace {
     /** The framework of this workload stops its tasks itself, once it knows that their replacements fit. */
     public void leaveToFramework(Work work) {
         movedByFramework.add(work);
+    }
+
+    /** The task ends by itself. It is killed at this time, and no other task waits for a replacement of it. */
+    public void letFinish(Ref ref, long untilNanos) {
+        finishBy.put(ref, untilNanos);
     }
 
     /** Whether the task is being killed. */
@@ -170,10 +177,15 @@ public final class DrainPace {
         }
     }
 
-    private boolean mayEnd(Work work, long nowNanos) {
+    private boolean mayEnd(Candidate task, long nowNanos) {
         if (nowNanos >= deadlineNanos) {
             return true;
         }
+        Long limit = finishBy.get(task.ref());
+        if (limit != null) {
+            return nowNanos >= limit;
+        }
+        Work work = task.work();
         if (movedByFramework.contains(work)) {
             return false;
         }

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operator's calls about one agent: {@code DRAIN_AGENT}, {@code DEACTIVATE_AGENT}, {@code REACTIVATE_AGENT} and
- * {@code MARK_AGENT_GONE}. In addition to Mesos' fields, a drain has {@code deadline} (a {@code DurationInfo}) and
- * {@code max_parallel}. {@code AWAIT_AGENT}, which announces a restart of its process, is not a call of Mesos.
+ * {@code MARK_AGENT_GONE}. In addition to Mesos' fields, a drain has {@code deadline}, {@code finish_limit} (both
+ * {@code DurationInfo}) and {@code max_parallel}.
+ * {@code AWAIT_AGENT}, which announces a restart of its process, is not a call of Mesos.
  *
  * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/">Mesos: operator HTTP API</a>
  */
@@ -52,7 +53,9 @@ final class AgentCalls {
                                                 order.maxGrace(),
                                                 order.markGone(),
                                                 order.deadline(),
-                                                order.maxParallel()),
+                                                order.maxParallel(),
+                                                Duration.ZERO,
+                                                order.finishLimit()),
                                         false)),
                         known -> answer(known, 400, id));
             }
@@ -80,7 +83,9 @@ final class AgentCalls {
                     duration(call, "max_grace_period"),
                     call.path("mark_gone").asBoolean(false),
                     duration(call, "deadline"),
-                    wholeNumber(call.path("max_parallel")));
+                    wholeNumber(call.path("max_parallel")),
+                    Duration.ZERO,
+                    duration(call, "finish_limit"));
         } catch (IllegalArgumentException e) {
             throw new Refusal(400, "Failed to validate master::Call: drain_agent." + e.getMessage());
         }
@@ -122,6 +127,9 @@ final class AgentCalls {
         config.put("mark_gone", drain.markGone());
         if (drain.deadline() != null) {
             config.set("deadline", nanoseconds(drain.deadline()));
+        }
+        if (drain.finishLimit() != null) {
+            config.set("finish_limit", nanoseconds(drain.finishLimit()));
         }
         config.put("max_parallel", drain.maxParallel());
         agent.put("estimated_drain_start_time_seconds", drain.since().getEpochSecond());

@@ -30,6 +30,7 @@ public record AgentTerms(Attributes attributes, boolean isPublic) {
                             TaskInfo.ENGINE_ATTRIBUTE,
                             Confinement.ATTRIBUTE,
                             AgentFeature.NETWORK_FOLDERS,
+                            AgentInfo.ENFORCE_DISK_ATTRIBUTE,
                             "container-platform",
                             "container-vm"))
             .collect(Collectors.toUnmodifiableSet());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
+import io.slipway.master.agents.Finishing;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.FrameworkView;
@@ -21,8 +22,10 @@ import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -78,7 +81,7 @@ final class LegacyState {
         state.put("cluster", endpoint.cluster());
         state.setAll(flags());
         ArrayNode slaves = state.putArray("slaves");
-        view.agents().forEach(agent -> slaves.add(slave(agent)));
+        view.agents().forEach(agent -> slaves.add(withFinishing(slave(agent), agent.finishing())));
         state.set("recovered_slaves", recovered(view));
         state.setAll(frameworks(view));
         state.putArray("orphan_tasks");
@@ -218,6 +221,24 @@ final class LegacyState {
         }
         if (!agent.drainWaits().isEmpty()) {
             agent.drainWaits().forEach(slave.putArray("drain_waits")::add);
+        }
+        // Callers who may not see other teams learn of their work only as in drain_waits.
+        return withFinishing(
+                slave,
+                agent.finishing().stream().filter(one -> one.stopsIn() != null).toList());
+    }
+
+    private static ObjectNode withFinishing(ObjectNode slave, List<Finishing> tasks) {
+        if (!tasks.isEmpty()) {
+            ArrayNode list = slave.putArray("finishing");
+            for (Finishing one : tasks) {
+                ObjectNode entry = list.addObject()
+                        .put("task", one.task().value())
+                        .put("name", one.name())
+                        .put("age_seconds", one.age().toSeconds())
+                        .put("text", one.sentence());
+                Optional.ofNullable(one.stopsIn()).ifPresent(left -> entry.put("stops_in_seconds", left.toSeconds()));
+            }
         }
         return slave;
     }

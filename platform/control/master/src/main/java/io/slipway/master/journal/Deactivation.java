@@ -1,5 +1,6 @@
 package io.slipway.master.journal;
 
+import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,9 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
      * @param markGone whether the agent is marked as gone when it is drained
      * @param deadline after this time, all remaining tasks are killed, replaced or not; null for never
      * @param maxParallel how many tasks can be killed and not yet replaced at a time
-     * @param spent the part of the deadline that had passed when a master last recorded it. Masters measure it with
+     * @param spent the time that had passed when a master last recorded it. Masters measure it with
      *     their monotonic clocks, so a wrong system time cannot end a drain too early
+     * @param finishLimit how long tasks that end by themselves may take to do that; null if they are not waited for
      */
     public record Drain(
             Instant since,
@@ -31,7 +33,12 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
             boolean markGone,
             @Nullable Duration deadline,
             int maxParallel,
-            Duration spent) {
+            Duration spent,
+            @Since(level = Drain.FINISH_LEVEL, feature = "a drain that waits for builds and jobs") @Nullable
+                    Duration finishLimit) {
+        /** The first format level that stores {@code finishLimit}. */
+        public static final int FINISH_LEVEL = 4;
+
         /** The default of {@code maxParallel}. */
         public static final int DEFAULT_MAX_PARALLEL = 4;
 
@@ -46,6 +53,9 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
             if (deadline != null && deadline.isNegative()) {
                 throw new IllegalArgumentException("deadline: " + deadline + "; expected 0 or more");
             }
+            if (finishLimit != null && finishLimit.isNegative()) {
+                throw new IllegalArgumentException("finish_limit: " + finishLimit + "; expected 0 or more");
+            }
             if (spent.isNegative()) {
                 throw new IllegalArgumentException("spent: " + spent + "; expected 0 or more");
             }
@@ -58,12 +68,17 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
                 boolean markGone,
                 @Nullable Duration deadline,
                 int maxParallel) {
-            this(since, maxGrace, markGone, deadline, maxParallel, Duration.ZERO);
+            this(since, maxGrace, markGone, deadline, maxParallel, Duration.ZERO, null);
         }
 
-        /** Returns a copy with the part of the deadline that has passed. */
+        /** Returns a copy with the time that has passed. */
         public Drain withSpent(Duration passed) {
-            return new Drain(since, maxGrace, markGone, deadline, maxParallel, passed);
+            return new Drain(since, maxGrace, markGone, deadline, maxParallel, passed, finishLimit);
+        }
+
+        /** Returns a copy with this limit. */
+        public Drain withFinishLimit(@Nullable Duration limit) {
+            return new Drain(since, maxGrace, markGone, deadline, maxParallel, spent, limit);
         }
     }
 }

@@ -67,7 +67,7 @@ final class RegistryJson {
 
     private static JsonNode drain(Deactivation.Drain drain) {
         ObjectNode json = JsonCodec.PLAIN.tree(drain);
-        return drain.deadline() == null ? json.without("spent") : json;
+        return drain.deadline() == null && drain.finishLimit() == null ? json.without("spent") : json;
     }
 
     private static Deactivation.Drain drain(JsonNode json) {

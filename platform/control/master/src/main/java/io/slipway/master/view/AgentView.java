@@ -1,5 +1,6 @@
 package io.slipway.master.view;
 
+import io.slipway.master.agents.Finishing;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param wrongAddress whether it does not answer at its address
  * @param deactivation the state that an operator set; null if it is active
  * @param drainWaits why tasks were not killed yet while it drains
+ * @param finishing its tasks that end by themselves
  * @param used the resources of its tasks that have not ended
  * @param offered the resources that are offered to frameworks
  * @param free the unused resources; never negative, even if the agent has fewer resources than its tasks use
@@ -34,13 +36,15 @@ public record AgentView(
         boolean wrongAddress,
         @Nullable Deactivation deactivation,
         List<String> drainWaits,
+        List<Finishing> finishing,
         Resources used,
         Resources offered,
         Resources free,
         @Nullable Usage usage) {
-    /** Copies the list. */
+    /** Copies the lists. */
     public AgentView {
         drainWaits = List.copyOf(drainWaits);
+        finishing = List.copyOf(finishing);
     }
 
     /** Whether it has a session, and no operator deactivated or drains it. */

@@ -221,6 +221,7 @@ class HealthApiTest {
                 false,
                 null,
                 List.of(),
+                List.of(),
                 Resources.EMPTY,
                 Resources.EMPTY,
                 Resources.EMPTY,

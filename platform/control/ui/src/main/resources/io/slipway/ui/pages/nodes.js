@@ -88,8 +88,9 @@ async function hasJoinedAgain(node) {
 
 function NodeActions({ node }) {
   const agent = { agent_id: { value: node.id } };
-  const drain = ({ minutes }) => operate('DRAIN_AGENT', {
+  const drain = ({ minutes, finish }) => operate('DRAIN_AGENT', {
     ...agent, ...(minutes && { deadline: { nanoseconds: Number(minutes) * 60e9 } }),
+    ...(Number(finish || 60) > 0 && { finish_limit: { nanoseconds: Number(finish || 60) * 60e9 } }),
   });
   const remove = async () => {
     if (session.get().about.features.tls && !await hasJoinedAgain(node)) {
@@ -104,6 +105,8 @@ function NodeActions({ node }) {
         <p>The node gets no new tasks. Its ${count(node.tasks, 'task')} will be stopped, and services move to other nodes.</p>
         <${Input} name="minutes" type="number" min="1" max="100000" label="Deadline in minutes"
           help="After it, tasks are stopped even without a replacement. Empty for none." />
+        <${Input} name="finish" type="number" min="0" max="100000" label="Minutes for builds and jobs"
+          help="Those that are running may finish in this time. Empty for 60." />
       <//>`}
     ${['draining', 'drained', 'deactivated'].includes(node.status) && html`
       <${Action} label="Activate" kind="primary" run=${() => operate('REACTIVATE_AGENT', agent)}

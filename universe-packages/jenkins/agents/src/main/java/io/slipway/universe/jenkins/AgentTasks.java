@@ -149,7 +149,7 @@ record AgentTasks(String frontDoor, String pool, String prefix) {
             labels.put(TaskInfo.BUILD_IMAGES_LABEL, "true");
         }
         labels.put(TaskInfo.DOOR_LABEL, "agent");
-        labels.put("JENKINS_CONTROLLER", pendingAgent.controller());
+        labels.put(TaskInfo.BUILD_AGENT_LABEL, pendingAgent.controller());
         labels.put("JENKINS_TEMPLATE", pendingAgent.template().name());
         return labels;
     }

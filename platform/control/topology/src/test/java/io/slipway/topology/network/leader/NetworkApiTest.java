@@ -352,6 +352,7 @@ class NetworkApiTest implements Surroundings {
                                 false,
                                 null,
                                 List.of(),
+                                List.of(),
                                 ports,
                                 ports,
                                 ports,

@@ -36,7 +36,7 @@ public record Submission(
         return properties.getOrDefault("spark.app.name", mainClass);
     }
 
-    boolean supervised() {
+    public boolean supervised() {
         return properties.getOrDefault(SUPERVISE, "false").equals("true");
     }
 }

@@ -15,6 +15,7 @@ import io.slipway.universe.spark.driver.Driver;
 import io.slipway.universe.spark.driver.Submission;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,14 +104,17 @@ public final class DriverTask {
                 null,
                 new KillPolicy(GRACE),
                 null,
-                Map.of(
-                        TaskInfo.JDK_LABEL,
-                        ExecutorTask.jdk(service),
-                        TaskInfo.DOOR_LABEL,
-                        "agent",
-                        "SPARK_DRIVER",
-                        driver.id()),
+                labels(service, driver),
                 offer.role());
+    }
+
+    private static Map<String, String> labels(ServiceAddress service, Driver driver) {
+        Map<String, String> labels = new HashMap<>(Map.of(
+                TaskInfo.JDK_LABEL, ExecutorTask.jdk(service), TaskInfo.DOOR_LABEL, "agent", "SPARK_DRIVER", driver.id()));
+        if (!driver.submission().supervised()) { // else it starts again elsewhere, and may never end
+            labels.put(TaskInfo.FINISHES_LABEL, "Spark driver " + driver.id());
+        }
+        return labels;
     }
 
     private static CommandSecrets secrets(ServiceAddress service) {
