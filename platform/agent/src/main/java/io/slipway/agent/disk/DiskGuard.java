@@ -8,6 +8,7 @@ import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskRun;
 import io.slipway.agent.task.TaskServices;
 import io.slipway.agent.volume.GroupFolders;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Reads the free space of disks every second, measures the claims of running tasks, and does what {@link DiskRule}
@@ -213,7 +215,10 @@ public final class DiskGuard {
                     gauge.busy = false;
                     gauge.dueNanos = now() + Math.max(PERIOD.toNanos(), RESTRAINT * (now() - gauge.startNanos));
                     if (measured == null) {
-                        LOG.debug("cannot measure {}; its earlier size counts", folder, failure);
+                        // The folder of a pod or a volume may not exist, or have just been deleted.
+                        boolean missing = Failures.cause(failure) instanceof UncheckedIOException;
+                        LOG.atLevel(missing ? Level.DEBUG : Level.WARN)
+                                .log("cannot measure {}; its earlier size counts: {}", folder, String.valueOf(failure));
                     } else {
                         gauge.grows = measured.bytes() > gauge.bytes;
                         gauge.bytes = measured.bytes();

@@ -139,7 +139,7 @@ public final class SpaceWatch {
             Space volume = watched.get(folder);
             LongFunction<String> remedy = remedies.get(folder);
             if (volume != null) {
-                String words = remedy == null ? null : remedy.apply(size.bytes());
+                String words = remedy == null ? volume.remedy() : remedy.apply(size.bytes());
                 measured.put(folder, new Space(volume.name(), volume.task(), size.bytes(), volume.sizeBytes(), words));
             }
             return size.bytes();

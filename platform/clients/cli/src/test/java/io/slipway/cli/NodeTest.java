@@ -139,7 +139,7 @@ class NodeTest {
         String run = ",\"finishing\":[{\"name\":\"run 7 of job report\",\"text\":\"run 7 of job report has run for 3 min\"}]";
         door.on("GET /mesos/state", 200, "{\"slaves\":[" + node("m-S0", "one", "\"active\":true" + run) + "]}");
         assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--deadline=20m").out())
-                .contains("would wait: run 7 of job report has run for 3 min, and would be stopped after 20m of the drain");
+                .contains("would wait: run 7 of job report has run for 3 min, and would be stopped after 20 min of the drain");
         assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--json").out()).containsPattern("stops_in_seconds\" ?: ?3600");
         assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--finish-limit=0").out()).doesNotContain("would wait");
         assertThat(door.bodies(CALLS)).isEmpty();

@@ -270,9 +270,9 @@ class ClusterProblemsTest {
         assertThat(withVolume(80, null)).isEmpty();
         assertThat(withVolume(75, "grow it")).isEmpty();
         assertThat(withVolume(76, "grow it")).extracting(Problem::isCritical).containsExactly(false);
+        assertThat(withVolume(120, null)).extracting(Problem::isCritical).containsExactly(false);
         assertThat(withVolume(91, "grow it")).extracting(Problem::isCritical).containsExactly(true);
         assertThat(withVolume(120, "grow it").get(0).cause()).contains("holds 120 MiB of 100 MiB; its task cannot run; grow it");
-        assertThat(withVolume(120, null)).extracting(Problem::isCritical).containsExactly(false);
     }
 
     @Test

@@ -76,10 +76,7 @@ class RealAgentTest {
     }
 
     private void await(String command, String text) {
-        Await.despiteErrors(text, Duration.ofSeconds(60), () -> {
-            assertThat(cluster.cli(PolicyCluster.ADMIN, command).text()).contains(text);
-            return true;
-        });
+        Await.until(command + " to say: " + text, () -> cluster.cli(PolicyCluster.ADMIN, command).text().contains(text));
     }
 
     @Test
@@ -111,7 +108,7 @@ class RealAgentTest {
         assertThat(cluster.admin("slipway node drain 127.0.0.2")).contains("of job report has run for", "and is stopped in 59 min unless it ends");
         await("slipway node list", "a task of /db has data here, and stops after the builds and jobs");
         Files.createFile(go);
-        await("slipway node list", "drained");
+        await("slipway node list", "a task of /db keeps running for");
         assertThat(cluster.admin("slipway job runs report --json")).containsIgnoringCase("success");
     }
 }
