@@ -30,7 +30,8 @@ import org.slf4j.event.Level;
 
 /**
  * Reads the free space of disks every second, measures the claims of running tasks, and does what {@link DiskRule}
- * decides. Each claim has its own schedule, so that a large volume does not hide a fast writer. Owner: the agent's loop.
+ * decides. Each claim has its own schedule, so that a large volume does not hide a fast writer.
+ * Owner: the agent's loop.
  */
 public final class DiskGuard {
     private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);

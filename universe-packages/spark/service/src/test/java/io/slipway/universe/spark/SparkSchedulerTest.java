@@ -174,6 +174,17 @@ class SparkSchedulerTest {
     }
 
     @Test
+    void aDrainWaitsOnlyForADriverThatIsNotSupervised() {
+        Driver batch = result(submit(Map.of()));
+        result(submit(Map.of(Submission.SUPERVISE, "true")));
+        offer();
+
+        assertThat(master.launched())
+                .extracting(task -> task.labels().getOrDefault(TaskInfo.FINISHES_LABEL, ""))
+                .containsExactlyInAnyOrder("Spark driver " + batch.id(), "");
+    }
+
+    @Test
     void aTaskThatNobodyKnowsIsReplaced() {
         want(1);
         master.offer(4, 8192);
