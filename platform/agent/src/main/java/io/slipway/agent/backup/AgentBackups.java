@@ -142,6 +142,28 @@ public final class AgentBackups {
         }
     }
 
+    /** Reads all backups of a repository with their data, and writes nothing to it. */
+    public BackupCalls.Finding readBack(BackupCalls.ReadBack order) throws IOException, InterruptedException {
+        BackupCalls.Repository repository = order.repository();
+        requireAbility(repository.location());
+        Semaphore turn = writers.computeIfAbsent(repository.url(), any -> new Semaphore(1));
+        turn.acquire();
+        try (ResticShell shell = open(repository, Optional.empty())) {
+            Restic restic = new Restic(shell);
+            Optional<String> damage = TimeLimit.of(
+                    BACKUP_LIMIT,
+                    shell::refusal,
+                    () -> "it took more than " + BACKUP_LIMIT.toHours() + " hours",
+                    restic::readBack);
+            if (damage.isEmpty() && good(restic, repository).stream().allMatch(one -> one.number() < order.number())) {
+                return new BackupCalls.Finding("backup " + order.number() + " is gone from " + repository);
+            }
+            return new BackupCalls.Finding(damage.orElse(""));
+        } finally {
+            turn.release();
+        }
+    }
+
     private static List<ResticSnapshot> good(Restic restic, BackupCalls.Repository repository) throws IOException {
         Optional<List<ResticSnapshot>> all = restic.snapshots();
         if (all.isEmpty()) {

@@ -21,6 +21,11 @@ record Restic(ResticShell shell) {
     private static final Pattern NO_REPOSITORY =
             Pattern.compile("config file:.*(no such file|key does not exist)|repository does not exist");
 
+    /** How restic names wrong or missing bytes. Its exit code is the same for a location that does not answer. */
+    private static final Pattern DAMAGE = Pattern.compile("ID does not match|ciphertext verification failed"
+            + "|invalid data returned|pack \\w+:? (does not exist|unexpected file size|contains \\d+ errors)"
+            + "|not found in (index|repository)|no key found|is damaged: ");
+
     /** With the paths and the action for find, the folders above them, and the command for the owner and mode. */
     private static final String PASS = """
         look() { find %1$s %2$s && for above in %3$s; do find "$above" -prune %2$s; done; }
@@ -80,6 +85,23 @@ record Restic(ResticShell shell) {
                 .findFirst()
                 .orElseThrow(() -> new IOException("restic has printed no result"));
         return JsonCodec.PLAIN.read(line.getBytes(StandardCharsets.UTF_8), type);
+    }
+
+    /**
+     * Reads all data past the cache, and returns the damage. It takes no lock, so that it writes nothing.
+     *
+     * @throws IOException if it fails without a sign of damage
+     */
+    Optional<String> readBack() throws IOException {
+        ResticShell.Result result = shell.restic(List.of("check", "--read-data", "--no-lock", "--no-cache"));
+        Optional<String> damage = (result.errors() + result.out())
+                .lines()
+                .filter(line -> result.code() != 0 && DAMAGE.matcher(line).find())
+                .findFirst();
+        if (damage.isEmpty() && !NO_REPOSITORY.matcher(result.errors()).find()) {
+            result.orFail();
+        }
+        return damage.map(line -> "restic: " + ResticShell.inOneLine(line));
     }
 
     void create() throws IOException {

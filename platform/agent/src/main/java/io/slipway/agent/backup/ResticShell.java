@@ -59,7 +59,7 @@ final class ResticShell implements AutoCloseable {
         }
     }
 
-    private static String inOneLine(String errors) {
+    static String inOneLine(String errors) {
         String text = errors.strip().replaceAll("\\s*\\R\\s*", "; ");
         return text.substring(0, Math.min(text.length(), MESSAGE_MAX));
     }

@@ -63,7 +63,7 @@ record ResticSnapshot(String id, String time, List<String> tags, List<String> ex
         int seen = 1;
         for (ResticSnapshot one : good(earlier)) {
             boolean lastOfDay = days.add(one.shown().time().truncatedTo(ChronoUnit.DAYS)) && days.size() <= keep.days();
-            if (++seen <= keep.newest() || lastOfDay) {
+            if (++seen <= keep.newest() || lastOfDay || one.number() == keep.readBack()) {
                 kept.add(one);
             }
         }

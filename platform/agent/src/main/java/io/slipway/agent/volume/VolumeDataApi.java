@@ -118,6 +118,7 @@ public final class VolumeDataApi {
         on(router, "check", BackupCalls.Location.class, backups::check);
         on(router, "backup", BackupCalls.Take.class, this::backUp);
         on(router, "snapshots", BackupCalls.Repository.class, this::snapshots);
+        on(router, "read-back", BackupCalls.ReadBack.class, this::readBack);
         on(router, "restore", BackupCalls.Restore.class, this::restore);
     }
 
@@ -132,6 +133,13 @@ public final class VolumeDataApi {
     private VolumeCalls.Session snapshots(BackupCalls.Repository repository) throws IOException {
         return start("list the backups", session -> {
             session.output().write(JsonCodec.PLAIN.bytes(backups.snapshots(repository)));
+            return 0;
+        });
+    }
+
+    private VolumeCalls.Session readBack(BackupCalls.ReadBack order) throws IOException {
+        return start("read the backups back", session -> {
+            session.output().write(JsonCodec.PLAIN.bytes(backups.readBack(order)));
             return 0;
         });
     }

@@ -185,5 +185,26 @@ class AgentBackupsTest {
                 new ResticSnapshot("foreign", "2020-01-01T00:00:00Z", List.of(), List.of()));
         assertThat(ResticSnapshot.expired(all, Instant.parse("2030-01-02T02:00:00Z"), new BackupCalls.Keep(2, 2)))
                 .containsExactly("ahead", "torn");
+        assertThat(ResticSnapshot.expired(all, Instant.parse("2030-01-02T02:00:00Z"), new BackupCalls.Keep(1, 0, 9)))
+                .containsExactly("ahead", "newest", "torn");
+    }
+
+    @Test
+    @SlowTest
+    void aReadBackFindsChangedAndMissingDataAndWritesNothing() throws Exception {
+        shell(volume, "head -c 99999 /dev/urandom >rows");
+        take(List.of());
+        Path stored = Path.of(repository.url());
+        String files = shell(stored, "find . -printf '%p %C@\\n'");
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage()).isEmpty();
+        assertThat(shell(stored, "find . -printf '%p %C@\\n'")).isEqualTo(files);
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 2)).damage()).contains("backup 2 is gone");
+
+        shell(stored, "pack=$(ls -S data/*/* | head -n 1); chmod u+w $pack; printf wrong | dd of=$pack bs=1 seek=999 conv=notrunc 2>&1");
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage()).containsIgnoringCase("pack");
+        shell(stored, "rm -rf ./*");
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage()).contains("backup 1 is gone");
+        shell(folder, "rm store/*.backup");
+        assertThatThrownBy(() -> backups.readBack(new BackupCalls.ReadBack(repository, 1))).as("a folder that is not mounted is no damage").hasMessageContaining("mount");
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.backups;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.Retention;
 import io.slipway.backups.store.StoredBackup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,7 +21,10 @@ public record BackupProgress(
         long runs,
         boolean good,
         boolean paused,
-        Optional<Instant> last) {
+        Optional<Instant> last,
+        Optional<Duration> readBackPeriod,
+        long readBacksRequested,
+        Optional<Instant> lastReadBack) {
     /** Returns empty while there is no schedule. */
     static Optional<BackupProgress> of(BackupState state, String cluster) {
         BackupRecord.Results results = state.results();
@@ -35,6 +39,9 @@ public record BackupProgress(
                                         .filter(BackupRecord.Failure::retry)
                                         .isEmpty(),
                         state.isPausedFor(cluster),
-                        results.last().map(StoredBackup::time)));
+                        results.last().map(StoredBackup::time),
+                        schedule.readBackPeriod(),
+                        state.reading().requested(),
+                        state.reading().time()));
     }
 }

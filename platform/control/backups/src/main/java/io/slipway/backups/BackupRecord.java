@@ -1,6 +1,7 @@
 package io.slipway.backups;
 
 import io.slipway.backups.store.StoredBackup;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ sealed interface BackupRecord {
     record Settings(Optional<BackupSchedule> schedule, String owner, String series) implements BackupRecord {
         @Override
         public BackupState applyTo(BackupState state) {
-            return new BackupState(this, state.installer(), state.results());
+            return new BackupState(this, state.installer(), state.results(), state.readBack());
         }
     }
 
@@ -30,7 +31,7 @@ sealed interface BackupRecord {
     record Installer(String key, String files) implements BackupRecord {
         @Override
         public BackupState applyTo(BackupState state) {
-            return new BackupState(state.settings(), Optional.of(this), state.results());
+            return new BackupState(state.settings(), Optional.of(this), state.results(), state.readBack());
         }
     }
 
@@ -52,7 +53,11 @@ sealed interface BackupRecord {
             implements BackupRecord {
         @Override
         public BackupState applyTo(BackupState state) {
-            return new BackupState(state.settings(), state.installer(), this);
+            return new BackupState(state.settings(), state.installer(), this, state.readBack());
+        }
+
+        Results withLast(Optional<StoredBackup> good) {
+            return new Results(runs, covered, good, failure, missed, gaps);
         }
 
         Results after(BackupRun.Outcome outcome, Instant now) {
@@ -86,6 +91,68 @@ sealed interface BackupRecord {
                             && file.time().isAfter(after)
                             && file.time().isBefore(before))
                     .isPresent();
+        }
+    }
+
+    /**
+     * The checks of the stored files.
+     *
+     * @param requested how many a user has asked for
+     * @param served the value of that when the last one began
+     * @param time when one has last found an intact backup
+     * @param damaged the names of the files that it has found damaged
+     * @param damage what it has found that no later backup has made up for; may be empty
+     * @param failure why the last one could not read the files; may be empty
+     */
+    @Since(level = 4, feature = "reading backups back")
+    record ReadBack(
+            long requested,
+            long served,
+            Optional<Instant> tried,
+            Optional<Instant> time,
+            List<String> damaged,
+            String damage,
+            String failure)
+            implements BackupRecord {
+        static final ReadBack NONE = new ReadBack(0, 0, Optional.empty(), Optional.empty(), List.of(), "", "");
+
+        @Override
+        public BackupState applyTo(BackupState state) {
+            return new BackupState(state.settings(), state.installer(), state.results(), Optional.of(this));
+        }
+
+        ReadBack asked() {
+            return new ReadBack(requested + 1, served, tried, time, damaged, damage, failure);
+        }
+
+        /** Returns the record for another location or series. */
+        ReadBack anew() {
+            return new ReadBack(requested, served, Optional.empty(), Optional.empty(), List.of(), "", "");
+        }
+
+        /** Returns the record after a good backup, which is read back at once. */
+        ReadBack madeUpFor() {
+            return new ReadBack(requested, served, Optional.empty(), time, damaged, "", failure);
+        }
+
+        ReadBack failed(long request, String why, Instant now) {
+            return new ReadBack(requested, request, Optional.of(now), time, damaged, damage, why);
+        }
+
+        ReadBack after(long request, StoredFiles found, Instant now) {
+            List<String> fresh =
+                    found.damaged().stream().filter(name -> !damaged.contains(name)).toList();
+            String news = found.newest().isEmpty()
+                    ? "the location has no intact backup of the cluster"
+                    : fresh.isEmpty() ? "" : "the checksum of " + String.join(", ", fresh) + " is wrong";
+            return new ReadBack(
+                    requested,
+                    request,
+                    Optional.of(now),
+                    found.newest().map(any -> now),
+                    found.damaged(),
+                    news.isEmpty() && !found.damaged().isEmpty() ? damage : news,
+                    "");
         }
     }
 }

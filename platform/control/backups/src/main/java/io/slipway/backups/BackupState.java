@@ -1,6 +1,8 @@
 package io.slipway.backups;
 
+import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.time.Periodic;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,12 +13,16 @@ import java.util.Optional;
 
 /** What the log has about scheduled backups, and what follows from it. Pure. */
 record BackupState(
-        BackupRecord.Settings settings, Optional<BackupRecord.Installer> installer, BackupRecord.Results results) {
+        BackupRecord.Settings settings,
+        Optional<BackupRecord.Installer> installer,
+        BackupRecord.Results results,
+        @Since(level = 4, feature = "reading backups back") Optional<BackupRecord.ReadBack> readBack) {
     static final BackupState EMPTY = new BackupState(
             new BackupRecord.Settings(Optional.empty(), "", ""),
             Optional.empty(),
             new BackupRecord.Results(
-                    0, Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty(), List.of()));
+                    0, Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
+            Optional.empty());
     static final String PAUSED = "scheduled backups are paused, because this cluster was restored under another name or"
             + " in another folder and must not delete the backups of the original";
 
@@ -70,6 +76,34 @@ record BackupState(
         return schedule().flatMap(schedule -> results.missed().or(() -> schedule.next(results.covered())));
     }
 
+    BackupRecord.ReadBack reading() {
+        return readBack.orElse(BackupRecord.ReadBack.NONE);
+    }
+
+    boolean isReadBackDue(Instant now) {
+        BackupRecord.ReadBack last = reading();
+        return schedule().isPresent()
+                && (last.requested() > last.served()
+                        || schedule()
+                                .flatMap(BackupSchedule::readBackPeriod)
+                                .filter(period -> results.last().isPresent()
+                                        && Periodic.isDue(period, last.tried(), !last.failure().isEmpty(), now))
+                                .isPresent());
+    }
+
+    private List<Problem> readBackProblems() {
+        List<Problem> problems = new ArrayList<>();
+        if (!reading().damage().isEmpty()) {
+            String cause = reading().damage() + "; check that storage, and take a new backup";
+            problems.add(Problem.critical("backup-damaged", SUBJECT, cause, RUN));
+        }
+        if (!reading().failure().isEmpty()) {
+            String cause = "the backups cannot be read back: " + reading().failure();
+            problems.add(Problem.warning("backup-unread", SUBJECT, cause, "slipway backup read-back"));
+        }
+        return problems;
+    }
+
     Duration overdue(Instant now) {
         return due().filter(now::isAfter).map(due -> Duration.between(due, now)).orElse(Duration.ZERO);
     }
@@ -106,6 +140,7 @@ record BackupState(
                             RUN)
                     .withSince(due.get().plus(OVERDUE_MAX)));
         }
+        problems.addAll(readBackProblems());
         if (lacksInstallerFiles()) {
             problems.add(Problem.warning(
                     "backup-incomplete",

@@ -17,7 +17,8 @@ record BackupStatus(
         Optional<Instant> next,
         Optional<StoredBackup> last,
         Optional<BackupRecord.Failure> failure,
-        Optional<String> installer) {
+        Optional<String> installer,
+        BackupRecord.ReadBack readBack) {
     record Shown(
             String to,
             String s3Endpoint,
@@ -27,7 +28,8 @@ record BackupStatus(
             String cron,
             String zone,
             int keep,
-            int keepDays) {}
+            int keepDays,
+            String readBack) {}
 
     static BackupStatus of(BackupState state, boolean paused, boolean running, Instant now) {
         return new BackupStatus(
@@ -41,13 +43,15 @@ record BackupStatus(
                                 it.cron(),
                                 it.zone(),
                                 it.retention().newest(),
-                                it.retention().days())),
+                                it.retention().days(),
+                                it.readBack().orElse(BackupSchedule.NEVER))),
                 paused,
                 running,
                 state.results().runs(),
                 paused ? Optional.empty() : state.nextRun(now),
                 state.results().last(),
                 state.results().failure(),
-                state.installer().map(any -> state.installerFiles().isPresent() ? "included" : "missing"));
+                state.installer().map(any -> state.installerFiles().isPresent() ? "included" : "missing"),
+                state.reading());
     }
 }

@@ -35,6 +35,10 @@ public final class BackupsApi implements HttpHandler {
             Route.of("runBackup", "POST", PATH, Need.OPERATE, "Starts a scheduled backup now.")
                     .returns(202, Requested.class)
                     .by((api, request, path) -> api.backups.request().thenApply(run -> json(202, new Requested(run)))),
+            Route.of("readBackupsBack", "POST", PATH + "/read-back", Need.OPERATE, "Starts to read all backups back.")
+                    .returns(202, Requested.class)
+                    .by((api, request, path) ->
+                            api.backups.requestReadBack().thenApply(run -> json(202, new Requested(run)))),
             Route.of("changeBackupSchedule", "PATCH", PATH + "/schedule", Need.ADMINISTER, "Sets the schedule.")
                     .reads(ScheduleChange.class)
                     .returns(200, BackupStatus.class)

@@ -12,6 +12,7 @@ final class BackupsCore implements Core<BackupRecord> {
             .with("settings", BackupRecord.Settings.class)
             .with("installer", BackupRecord.Installer.class)
             .with("results", BackupRecord.Results.class)
+            .with("read-back", BackupRecord.ReadBack.class)
             .with("", BackupState.class);
 
     private volatile BackupState state = BackupState.EMPTY;

@@ -11,6 +11,7 @@ import java.util.Optional;
  * The body of a request that sets the schedule. What it leaves out stays as it is.
  *
  * @param key the public half, in hexadecimal
+ * @param readBack a duration such as {@code 7d}, or {@code never}
  */
 record ScheduleChange(
         Optional<String> to,
@@ -22,12 +23,16 @@ record ScheduleChange(
         Optional<String> s3Endpoint,
         Optional<String> s3Region,
         Optional<String> s3Credentials,
-        Optional<String> s3Ca) {
+        Optional<String> s3Ca,
+        Optional<String> readBack) {
     private static final Retention DEFAULT_RETENTION = new Retention(24, 14);
     private static final BackupLocation NOWHERE = new BackupLocation("", "", "", "", "");
 
-    /** @throws BackupException if the result is incomplete or wrong */
-    BackupSchedule applyTo(Optional<BackupSchedule> old, Instant now) {
+    /**
+     * @param mayReadBack whether the log's format lets a first schedule read its backups back
+     * @throws BackupException if the result is incomplete or wrong
+     */
+    BackupSchedule applyTo(Optional<BackupSchedule> old, boolean mayReadBack, Instant now) {
         if (old.isEmpty() && (to.isEmpty() || key.isEmpty())) {
             throw new BackupException("there is no schedule yet; the first one needs --to and --key-file");
         }
@@ -37,12 +42,24 @@ record ScheduleChange(
                 key.map(SealingKey::new).or(() -> old.map(BackupSchedule::key)).orElseThrow(),
                 cron.or(() -> old.map(BackupSchedule::cron)).orElse("0 * * * *"),
                 zone.or(() -> old.map(BackupSchedule::zone)).orElse("UTC"),
-                new Retention(keep.orElse(retention.newest()), keepDays.orElse(retention.days())));
+                new Retention(keep.orElse(retention.newest()), keepDays.orElse(retention.days())),
+                readBack.map(ScheduleChange::period)
+                        .or(() -> old.isEmpty() && mayReadBack
+                                ? Optional.of("7d")
+                                : old.flatMap(BackupSchedule::readBack))
+                        .filter(text -> !text.equals(BackupSchedule.NEVER)));
         if (schedule.next(now).isEmpty()) {
             throw new BackupException(
                     "--cron '" + schedule.cron() + "' has no time in the future; expected such as '0 * * * *'");
         }
         return schedule;
+    }
+
+    private static String period(String text) {
+        if (!text.matches("[1-9]\\d{0,5}[smhd]|" + BackupSchedule.NEVER)) {
+            throw new BackupException("--read-back is '" + text + "', expected such as 7d, 12h or 30s, or never");
+        }
+        return text;
     }
 
     private BackupLocation location(BackupLocation old) {

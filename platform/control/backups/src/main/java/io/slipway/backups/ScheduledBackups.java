@@ -27,6 +27,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,8 @@ public final class ScheduledBackups {
             new UnitHealth.Unit("slipway-backups", "Backups", "Takes and verifies scheduled backups.");
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
+    private static final int READ_BACK_LEVEL = 4;
+    private static final Duration READ_BACK_LIMIT = Duration.ofHours(2);
     private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
 
     private final ComponentContext context;
@@ -59,6 +63,7 @@ public final class ScheduledBackups {
     private long started;
     private boolean running;
     private boolean requested;
+    private boolean readingBack;
 
     /**
      * What is backed up.
@@ -156,7 +161,8 @@ public final class ScheduledBackups {
     CompletableFuture<Boolean> change(ScheduleChange change) {
         String random = context.ids().hex(4);
         return shell.<BackupSchedule>submit(
-                        (it, now) -> Decision.reply(change.applyTo(it.state().schedule(), now)))
+                        (it, now) -> Decision.reply(
+                        change.applyTo(it.state().schedule(), shell.formatLevel() >= READ_BACK_LEVEL, now)))
                 .thenCompose(schedule -> inStore(schedule, store -> {
                     BackupRun.probe(store, "slipway-probe-" + random);
                     return schedule;
@@ -192,7 +198,11 @@ public final class ScheduledBackups {
                     && !old.schedule().map(BackupSchedule::location).equals(schedule.map(BackupSchedule::location))) {
                 running = false; // a location that hangs must not hold up its replacement
             }
+            Optional<BackupRecord.ReadBack> elsewhere = it.state().readBack()
+                    .filter(any -> !own || !address(old.schedule()).equals(address(schedule)))
+                    .map(BackupRecord.ReadBack::anew);
             return write(
+                    elsewhere,
                     new BackupRecord.Settings(schedule, cluster.name(), own ? old.series() : newSeries),
                     new BackupRecord.Results(
                             results.runs(),
@@ -202,6 +212,10 @@ public final class ScheduledBackups {
                             it.state().due().filter(due -> own && schedule.isPresent() && due.isBefore(now)),
                             results.gaps()));
         });
+    }
+
+    private static Optional<String> address(Optional<BackupSchedule> schedule) {
+        return schedule.map(it -> it.location().toString());
     }
 
     /** An installer without a key only says that it exists, and replaces no files. */
@@ -224,13 +238,70 @@ public final class ScheduledBackups {
         return new Decision<>(List.of(records), List.of(), true);
     }
 
+    private static Decision<BackupRecord, Void, Boolean> write(
+            Optional<BackupRecord.ReadBack> readBack, BackupRecord... records) {
+        return write(Stream.concat(Stream.of(records), readBack.stream()).toArray(BackupRecord[]::new));
+    }
+
+    private void requireOwnSchedule(BackupState state) {
+        schedule(state);
+        if (state.isPausedFor(cluster.name())) {
+            throw new BackupException(BackupState.PAUSED + "; 'slipway backup schedule' starts its own series");
+        }
+    }
+
+    /** Asks for a read-back that begins after this call, also of volumes, and returns the number of the request. */
+    CompletableFuture<Long> requestReadBack() {
+        return shell.submit((it, now) -> {
+            requireOwnSchedule(it.state());
+            BackupRecord.ReadBack asked = it.state().reading().asked();
+            context.loop().execute(this::startIfDue);
+            return new Decision<>(List.of(asked), List.of(), asked.requested());
+        });
+    }
+
+    /** A backup can begin meanwhile, so that a slow location delays none. */
+    private void readBackIfDue(BackupState state, Instant start) {
+        if (!leading || running || readingBack || state.isPausedFor(cluster.name()) || !state.isReadBackDue(start)) {
+            return;
+        }
+        readingBack = true;
+        CompletableFuture<StoredFiles> files =
+                inStore(schedule(state), store -> StoredFiles.readBack(store, state.settings().series()));
+        EventLoop.Timer limit = context.loop()
+                .schedule(
+                        READ_BACK_LIMIT,
+                        () -> files.completeExceptionally(new BackupException(schedule(state).location()
+                                + " did not deliver them within " + READ_BACK_LIMIT.toHours() + " hours")));
+        var unused = files.whenCompleteAsync(
+                (found, failure) -> {
+                    limit.cancel();
+                    readingBack = false;
+                    var written = shell.submitNow((it, now) -> it.state().settings().equals(state.settings())
+                            ? afterReadBack(state, it.state(), found, failure, now)
+                            : write());
+                },
+                context.loop());
+    }
+
+    private static Decision<BackupRecord, Void, Boolean> afterReadBack(
+            BackupState before, BackupState state, StoredFiles found, @Nullable Throwable failure, Instant now) {
+        long request = before.reading().requested();
+        if (failure != null) {
+            return write(state.reading().failed(request, String.valueOf(Failures.cause(failure).getMessage()), now));
+        }
+        BackupRecord.ReadBack result = state.reading().after(request, found, now);
+        boolean lastIsGone = state.results().last().equals(before.results().last())
+                && state.results().last()
+                        .filter(last -> found.newest().isEmpty() || found.damaged().contains(last.name()))
+                        .isPresent();
+        return lastIsGone ? write(result, state.results().withLast(found.newest())) : write(result);
+    }
+
     /** Asks for a backup that begins after this call, and returns how many runs will have ended with it. */
     CompletableFuture<Long> request() {
         return shell.submit((it, now) -> {
-            schedule(it.state());
-            if (it.state().isPausedFor(cluster.name())) {
-                throw new BackupException(BackupState.PAUSED + "; 'slipway backup schedule' starts its own series");
-            }
+            requireOwnSchedule(it.state());
             requested = true;
             context.loop().execute(this::startIfDue);
             return Decision.reply(it.state().results().runs() + (running ? 2 : 1));
@@ -279,6 +350,7 @@ public final class ScheduledBackups {
                 || state.isPausedFor(cluster.name())
                 || !(requested
                         || state.nextRun(now).filter(next -> !next.isAfter(now)).isPresent())) {
+            readBackIfDue(state, now);
             return;
         }
         requested = false;
@@ -322,7 +394,11 @@ public final class ScheduledBackups {
 
     private void ended(BackupRun.Outcome outcome) {
         running = false;
-        var unused = shell.submitNow((it, now) -> write(it.state().results().after(outcome, now)));
+        var unused = shell.submitNow((it, now) -> write(
+                it.state().readBack()
+                        .filter(last -> outcome.backup().isPresent() && !last.damage().isEmpty())
+                        .map(BackupRecord.ReadBack::madeUpFor),
+                it.state().results().after(outcome, now)));
         context.metrics().count("backup.runs", "result", outcome.backup().isPresent() ? "succeeded" : "failed");
         outcome.backup().ifPresent(backup -> {
             context.events().log("backup-written", "name", backup.name(), "bytes", String.valueOf(backup.bytes()));

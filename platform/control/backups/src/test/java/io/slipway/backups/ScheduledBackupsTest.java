@@ -285,4 +285,33 @@ class ScheduledBackupsTest {
             assertThat(files).hasSize(3).containsKey(newer).doesNotContainKey(known.name());
         }
     }
+
+    @Test
+    void aDamagedFileIsNoBackupAndDoesNotDisplaceAnIntactOne() {
+        time.advance(HOUR.multipliedBy(2));
+        assertThat(backups.health().problems()).isEmpty();
+        assertThat(send("GET", "", "").text()).contains("\"readBack\":\"7d\"").containsPattern("\"readBack\":\\{[^}]*\"time\"");
+        String newest = store.backups().get(0).name();
+        String older = store.backups().get(1).name();
+        Objects.requireNonNull(files.get(newest))[60] ^= 1;
+        assertThat(change("{'readBack':'0s'}").status()).isEqualTo(422);
+        change("{'readBack':'30s','cron':'0 0 29 2 *'}");
+        time.advance(Duration.ofMinutes(2));
+        failOver("prod", Duration.ZERO);
+        assertThat(problems()).containsExactly("backup-damaged");
+        assertThat(send("GET", "", "").text()).contains("\"last\":{\"name\":\"" + older);
+
+        send("POST", "", "");
+        time.advance(Duration.ofMinutes(2));
+        assertThat(problems()).isEmpty();
+        assertThat(files).containsKeys(older, newest);
+        assertThat(store.backups()).hasSize(2).noneMatch(one -> one.name().equals(newest));
+
+        change("{'readBack':'never'}");
+        files.clear();
+        time.advance(HOUR);
+        assertThat(problems()).isEmpty();
+        assertThat(send("POST", "/read-back", "").status()).isEqualTo(202);
+        assertThat(problems()).containsExactly("backup-damaged");
+    }
 }

@@ -73,6 +73,8 @@ final class CauseRules {
             case "bundle-incomplete", SpreadProblems.LOST ->
                 first(effect.kind(), one -> one.severity() == effect.severity());
             case "backup-failed" -> withId("backup-old:backups");
+            case "backup-unread" -> withId("backup-failed:backups");
+            case "volume-backup-unread" -> withId("backup-unread:backups").or(() -> alike(effect));
             case "volume-backup-old" -> lostVolume(effect).or(() -> withId("backup-old:backups"));
             case "volume-backup-failed", "volume-backup-impossible" ->
                 lostVolume(effect).or(() -> withId("backup-failed:backups")).or(() -> alike(effect));

@@ -2,27 +2,19 @@ package io.slipway.volumes;
 
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.RunSpec;
-import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Retry;
-import io.slipway.scheduler.instance.VolumeLocation;
-import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.volumes.backups.DataNodes;
 import io.slipway.volumes.backups.DataVolume;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Gives scheduled backups the scheduler's volumes, and carries their orders to the agents. Thread-safe. */
 record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
@@ -34,53 +26,7 @@ record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
 
     @Override
     public CompletableFuture<List<DataVolume>> volumes() {
-        return catalog.scheduler()
-                .volumes(VolumeOperations::inventory)
-                .thenApplyAsync(inventory -> Stream.concat(
-                                inventory.volumes().stream()
-                                        .filter(one -> !one.location().doomed())
-                                        .map(one -> volume(inventory.framework(), one)),
-                                catalog.scheduler().snapshot().root().allApps().values().stream()
-                                        .flatMap(CatalogNodes::external))
-                        .toList());
-    }
-
-    private static DataVolume volume(String framework, VolumeOperations.Known known) {
-        VolumeLocation at = known.location();
-        String app = at.app().toString();
-        List<RunSpec> users = known.users();
-        DataVolume.Kind kind = at.lost() ? DataVolume.Kind.LOST : DataVolume.Kind.PRESENT;
-        String unnamed = at.index() == VolumeLocation.NO_INSTANCE && !at.isHostPath() ? at.persistenceId() : app;
-        return new DataVolume(
-                at.origin(),
-                framework,
-                at.persistenceId(),
-                new DataVolume.Title(
-                        app, Objects.requireNonNullElse(at.name(), unnamed), at.index(), at.containerPath()),
-                at.isHostPath() ? DataVolume.Kind.HOST_PATH : kind,
-                new Node(at.agentId().value(), at.hostname()),
-                users.stream().map(RunSpec::labels).toList(),
-                users.stream()
-                        .anyMatch(one -> one.persistentVolumes().size()
-                                        + DataUse.of(one).named().size()
-                                > 1));
-    }
-
-    private static Stream<DataVolume> external(AppDefinition app) {
-        String id = app.id().toString();
-        return Stream.ofNullable(app.container())
-                .flatMap(container -> container.volumes().stream())
-                .filter(one -> one instanceof Volume.External external && !external.isLocal())
-                .map(Volume::containerPath)
-                .map(path -> new DataVolume(
-                        id + ":" + path,
-                        "",
-                        "",
-                        new DataVolume.Title(id, id, -1, path),
-                        DataVolume.Kind.EXTERNAL,
-                        new Node("", ""),
-                        List.of(app.labels()),
-                        false));
+        return DataVolumes.of(catalog.scheduler());
     }
 
     @Override
@@ -130,6 +76,11 @@ record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
             return able.thenCompose(
                     node -> session(() -> agent(node).open("snapshots", repository), BackupCalls.Snapshots.class));
         });
+    }
+
+    @Override
+    public CompletableFuture<BackupCalls.Finding> readBack(Node node, BackupCalls.ReadBack order) {
+        return session(() -> agent(node).open("read-back", order), BackupCalls.Finding.class);
     }
 
     private AgentVolumes agent(Node node) {

@@ -149,6 +149,17 @@ final class TransferRun extends TransferCore {
 
     /** The instance runs on until the archive has proved to be complete. */
     private void restore(VolumeLocation volume) {
+        Stream.ofNullable(item.known())
+                .flatMap(known -> known.users().stream())
+                .filter(user -> order.backup() != null && DataVolumes.isSingleOnly(user) && user.instances() > 1)
+                .findFirst()
+                .ifPresent(user -> {
+                    throw new ApiError(
+                            409,
+                            user.id() + " has " + user.instances() + " nodes, and its backups are from when it had"
+                                    + " one, so they would contradict the others. Replace a lost node; to go back to"
+                                    + " the backup, install the service again with one node, and restore then");
+                });
         requireNoBlockers(volume, () -> chooseFolder(volume, target -> unpack(volume, target)));
     }
 

@@ -6,7 +6,6 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.volumes.Effect.Question;
-import io.slipway.volumes.backups.VolumeBackups;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -116,7 +115,7 @@ final class TransferShell {
         } else if (question instanceof Effect.FindBackup find) {
             return catalog.backups()
                     .find(find.backup().app(), find.backup().origin())
-                    .thenApply(VolumeBackups.Stored::repository);
+                    .thenApply(stored -> stored.repositoryOf(find.backup().number()));
         } else if (question instanceof Effect.AskConsent ask) {
             return CompletableFuture.completedFuture(
                     ask.apps().stream().filter(consent.negate()).toList());

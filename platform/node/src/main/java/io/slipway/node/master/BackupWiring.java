@@ -19,7 +19,7 @@ record BackupWiring(VolumeBackups volumes) {
                 context,
                 log,
                 cluster,
-                progress -> volumes.follow(() -> progress.get().map(BackupWiring::followed)));
+                progress -> volumes.follow(() -> progress.get().map(one -> followed(one, one.location()))));
         return started.withHealth(() -> {
             UnitHealth unit = started.health().orElseThrow().get();
             return unit.withProblems(Stream.concat(unit.problems().stream(), volumes.problems().stream())
@@ -27,8 +27,7 @@ record BackupWiring(VolumeBackups volumes) {
         });
     }
 
-    private static ClusterBackups followed(BackupProgress progress) {
-        BackupLocation at = progress.location();
+    static ClusterBackups followed(BackupProgress progress, BackupLocation at) {
         return new ClusterBackups(
                 new BackupCalls.Location(
                         at.address(),
@@ -42,6 +41,8 @@ record BackupWiring(VolumeBackups volumes) {
                 progress.runs(),
                 progress.good(),
                 progress.paused(),
-                progress.last());
+                progress.last(),
+                new ClusterBackups.ReadBacks(
+                        progress.readBackPeriod(), progress.readBacksRequested(), progress.lastReadBack()));
     }
 }

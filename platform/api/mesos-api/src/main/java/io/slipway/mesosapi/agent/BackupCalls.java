@@ -81,8 +81,16 @@ public final class BackupCalls {
             Duration pause,
             Duration timeout) {}
 
-    /** Keeps so many of the newest backups, and the last one of so many days that have one. */
-    public record Keep(int newest, int days) {}
+    /**
+     * Keeps so many of the newest backups, and the last one of so many days that have one.
+     *
+     * @param readBack the number of a further one to keep, which was read back last; 0 for none
+     */
+    public record Keep(int newest, int days, long readBack) {
+        public Keep(int newest, int days) {
+            this(newest, days, 0);
+        }
+    }
 
     /**
      * {@code /volumes/backup}: a session whose output is {@link Taken}.
@@ -103,8 +111,26 @@ public final class BackupCalls {
     /** @param warning what has failed although the backup is good; may be empty */
     public record Taken(Snapshot snapshot, Duration paused, String warning) {}
 
-    /** The good backups of a repository, newest first. */
-    public record Snapshots(List<Snapshot> snapshots) {}
+    /**
+     * The backups of a volume, newest first.
+     *
+     * @param damaged the numbers of those in a repository with damage; only the masters know them
+     */
+    public record Snapshots(List<Snapshot> snapshots, List<Long> damaged) {
+        public Snapshots(List<Snapshot> snapshots) {
+            this(snapshots, List.of());
+        }
+    }
+
+    /**
+     * {@code /volumes/read-back}: a session whose output is {@link Finding}.
+     *
+     * @param number of a backup that the repository must have, unless it has a later one
+     */
+    public record ReadBack(Repository repository, long number) {}
+
+    /** @param damage empty if all backups of the repository are intact */
+    public record Finding(String damage) {}
 
     /** {@code /volumes/restore}: as {@link VolumeCalls.Write}, with a backup in place of the input. */
     public record Restore(VolumeCalls.Write write, Repository repository, long number) {}

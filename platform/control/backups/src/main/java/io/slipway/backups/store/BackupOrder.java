@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * in the log; the backup's own name stays one that every release reads. Pure.
  */
 public final class BackupOrder {
+    /** An empty file with this after the name of a backup takes that out of the order. */
+    public static final String DAMAGED = ".damaged";
+
     private static final Pattern MARK = Pattern.compile("(.+)\\.at-(\\d{1,18})-(\\d{1,18})");
     private static final Position LAST = new Position(Long.MAX_VALUE, 0);
 
@@ -42,7 +45,9 @@ public final class BackupOrder {
     /** @param files the sizes of all files by name */
     public BackupOrder(Map<String, Long> files) {
         files.forEach((name, bytes) -> {
-            StoredBackup.parse(name, bytes).ifPresent(backups::add);
+            StoredBackup.parse(name, bytes)
+                    .filter(backup -> !files.containsKey(name + DAMAGED))
+                    .ifPresent(backups::add);
             Matcher mark = MARK.matcher(name);
             if (mark.matches()) {
                 positions.put(

@@ -1,6 +1,7 @@
 package io.slipway.volumes.backups;
 
 import io.slipway.mesosapi.agent.BackupCalls;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,4 +19,12 @@ public record ClusterBackups(
         long runs,
         boolean good,
         boolean paused,
-        Optional<Instant> last) {}
+        Optional<Instant> last,
+        ReadBacks readBacks) {
+    /**
+     * @param period empty if backups are only read back on request
+     * @param requested how often a user has asked for it
+     * @param last when those of the masters were last found intact
+     */
+    public record ReadBacks(Optional<Duration> period, long requested, Optional<Instant> last) {}
+}

@@ -53,7 +53,8 @@ public final class DataBackupsApi implements HttpHandler {
                     .query(APP, ORIGIN)
                     .returns(200, BackupCalls.Snapshots.class)
                     .by((api, request, path) ->
-                            api.find(request).thenApply(found -> json(new BackupCalls.Snapshots(found.snapshots())))),
+                            api.find(request).thenApply(found -> json(new BackupCalls.Snapshots(
+ found.snapshots(), List.copyOf(found.damaged().keySet()))))),
             Route.of(
                             "revealVolumePassword",
                             "POST",

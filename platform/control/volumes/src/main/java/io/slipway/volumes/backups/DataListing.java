@@ -2,6 +2,7 @@ package io.slipway.volumes.backups;
 
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.volumes.backups.VolumeBackupRecord.History;
+import io.slipway.volumes.backups.VolumeBackupRecord.Reading;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,15 +20,25 @@ import java.util.stream.Stream;
  * @param volumesOn whether the schedule covers volumes now
  * @param completedRun the backups of volumes have ended that follow the cluster's runs up to this one
  * @param clusterBackup the time of the last good backup of the masters' state
+ * @param clusterReadBack when their backups were last found intact
  */
-record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clusterBackup, List<DataRow> volumes) {
+public record DataListing(
+        boolean volumesOn,
+        long completedRun,
+        Optional<Instant> clusterBackup,
+        Optional<Instant> clusterReadBack,
+        List<DataRow> volumes) {
     /**
      * @param id empty, like the node, for a volume that was removed
      * @param state present, lost, removed, host-path or external
      * @param failed whether the last attempt has left no backup
      * @param skipped whether the schedule leaves it out, because it is lost or for the reason in the note
+     * @param readBack when its backups were last found intact
+     * @param readingBack whether a read-back that a user has asked for waits or runs
+     * @param unread whether the last read-back has failed or found damage
+     * @param ownBackups whether its package keeps backups itself
      */
-    record DataRow(
+    public record DataRow(
             String origin,
             String id,
             String app,
@@ -41,7 +52,11 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
             boolean pending,
             boolean failed,
             boolean skipped,
-            String note) {}
+            String note,
+            Optional<Instant> readBack,
+            boolean readingBack,
+            boolean unread,
+            boolean ownBackups) {}
 
     /** @param shown decides by the app of a volume */
     static DataListing of(
@@ -52,21 +67,28 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
         Map<String, DataRow> rows = new HashMap<>();
         core.histories().stream()
                 .filter(one -> one.last().isPresent())
-                .forEach(one -> rows.put(one.origin(), row(one, Optional.empty(), "")));
+                .forEach(one -> rows.put(one.origin(), row(core, cluster, one, Optional.empty())));
         volumes.forEach(one -> rows.put(
                 one.origin(),
-                row(core.history(one.origin()).orElse(History.of(one)), Optional.of(one), core.exemption(one))));
+                row(core, cluster, core.history(one.origin()).orElse(History.of(one)), Optional.of(one))));
         return new DataListing(
                 core.settings().on() && cluster.filter(one -> !one.paused()).isPresent(),
                 core.completedRound(),
                 cluster.flatMap(ClusterBackups::last),
+                cluster.flatMap(one -> one.readBacks().last()),
                 rows.values().stream()
                         .filter(row -> shown.test(row.app()))
                         .sorted(Comparator.comparing(DataRow::name).thenComparing(DataRow::origin))
                         .toList());
     }
 
-    private static DataRow row(History history, Optional<DataVolume> volume, String exemption) {
+    private static DataRow row(
+            VolumeBackupsCore core, Optional<ClusterBackups> cluster, History history, Optional<DataVolume> volume) {
+        String exemption = volume.map(core::exemption).orElse("");
+        Reading reading = core.reading(history.origin());
+        String unread = !reading.damage().isEmpty()
+                ? "its backups are damaged: " + reading.damage()
+                : reading.failure().isEmpty() ? "" : "its backups cannot be read back: " + reading.failure();
         DataVolume.Title title = volume.map(DataVolume::title).orElse(history.title());
         String own = volume.flatMap(DataVolume::ownBackups)
                 .map(place -> "its package keeps backups in " + place)
@@ -83,14 +105,18 @@ record DataListing(boolean volumesOn, long completedRun, Optional<Instant> clust
                         .orElse("removed"),
                 volume.map(one -> one.node().id()).orElse(""),
                 volume.map(one -> one.node().host()).orElse(""),
-                history.last(),
+                core.lastGood(history.origin()),
                 history.isPending(),
                 history.owed().isPresent() && !history.failure().isEmpty(),
                 !exemption.isEmpty()
                         || volume.filter(one -> one.kind() == DataVolume.Kind.LOST)
                                 .isPresent(),
-                Stream.of(history.failure(), exemption, own, exemption.isEmpty() ? caveat : "")
+                Stream.of(history.failure(), unread, exemption, own, exemption.isEmpty() ? caveat : "")
                         .filter(text -> !text.isEmpty())
-                        .collect(Collectors.joining("; ")));
+                        .collect(Collectors.joining("; ")),
+                reading.time(),
+                cluster.filter(one -> core.isReadBackRequested(history, one)).isPresent(),
+                !unread.isEmpty(),
+                !own.isEmpty());
     }
 }

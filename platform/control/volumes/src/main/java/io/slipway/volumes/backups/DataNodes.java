@@ -20,6 +20,9 @@ public interface DataNodes {
     /** Cancelling the result ends the backup. */
     CompletableFuture<BackupCalls.Taken> take(Node node, BackupCalls.Take order);
 
+    /** Cancelling the result ends it. */
+    CompletableFuture<BackupCalls.Finding> readBack(Node node, BackupCalls.ReadBack order);
+
     /** Asks any agent that can read the repository. */
     CompletableFuture<BackupCalls.Snapshots> snapshots(BackupCalls.Repository repository);
 }

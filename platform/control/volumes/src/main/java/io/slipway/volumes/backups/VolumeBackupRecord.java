@@ -1,12 +1,14 @@
 package io.slipway.volumes.backups;
 
 import io.slipway.mesosapi.agent.BackupCalls;
+import io.slipway.runtime.format.Since;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -32,14 +34,19 @@ sealed interface VolumeBackupRecord {
                     .toList();
         }
 
-        /** Returns the repository that a volume writes to, and then those of the cluster that this is a copy of. */
-        List<BackupCalls.Repository> repositories(BackupCalls.Location location, String origin) {
+        /**
+         * Returns the repositories of a volume: those of this cluster, and then those of the clusters that it is a copy
+         * of. Each list goes from this generation down to 0, and the very first is the one that it writes to.
+         */
+        List<List<BackupCalls.Repository>> repositories(BackupCalls.Location location, String origin, int generation) {
             String readable =
                     origin.substring(0, Math.min(origin.length(), NAME_MAX)).replaceAll("[^\\w-]+", "-");
             String name = readable + "-" + derived("name " + origin).substring(0, 16);
             return seriesWith(location).stream()
-                    .map(one -> "volumes/" + one + "/" + name)
-                    .map(path -> new BackupCalls.Repository(location, path, derived("password " + path)))
+                    .map(one -> IntStream.iterate(generation, at -> at >= 0, at -> at - 1)
+                            .mapToObj(at -> "volumes/" + one + "/" + name + (at == 0 ? "" : "." + at))
+                            .map(path -> new BackupCalls.Repository(location, path, derived("password " + path)))
+                            .toList())
                     .toList();
         }
 
@@ -140,6 +147,52 @@ sealed interface VolumeBackupRecord {
             return last.isEmpty()
                     ? new Forgotten(origin)
                     : new History(origin, title, wanted, wanted, Optional.empty(), last, "");
+        }
+    }
+
+    /**
+     * The read-backs of one volume. Restic would reuse damaged data for later backups, so damage begins a new
+     * generation: another repository. Nothing is written to the damaged one or deleted from it any more.
+     *
+     * @param repository the URL of the one with the last backup; empty if that was taken before this record
+     * @param request the last of {@link ClusterBackups.ReadBacks#requested} that was served
+     * @param time when it was last found intact
+     * @param number of the newest backup at that time
+     * @param damage what was found; empty again after the next backup
+     * @param failure why the last attempt could not read it
+     */
+    @Since(level = 4, feature = "reading backups back")
+    record Reading(
+            String origin,
+            int generation,
+            String repository,
+            long request,
+            Optional<Instant> tried,
+            Optional<Instant> time,
+            long number,
+            String damage,
+            String failure)
+            implements VolumeBackupRecord {
+        static Reading of(String origin) {
+            return new Reading(origin, 0, "", 0, Optional.empty(), Optional.empty(), 0, "", "");
+        }
+
+        /** Returns the record for a repository that was never read back. */
+        Reading in(int other, String url) {
+            return new Reading(origin, other, url, request, Optional.empty(), Optional.empty(), 0, "", "");
+        }
+
+        Reading after(long served, long newest, BackupCalls.Finding finding, Instant now) {
+            Optional<Instant> at = Optional.of(now);
+            return finding.damage().isEmpty()
+                    ? new Reading(origin, generation, repository, served, at, at, newest, "", "")
+                    : new Reading(
+                            origin, generation + 1, repository, served, at, Optional.empty(), 0, finding.damage(), "");
+        }
+
+        /** @param why empty if there was nothing to read */
+        Reading unread(long served, String why, Instant now) {
+            return new Reading(origin, generation, repository, served, Optional.of(now), time, number, damage, why);
         }
     }
 

@@ -13,6 +13,7 @@ import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.volumes.backups.VolumeBackupRecord.History;
+import io.slipway.volumes.backups.VolumeBackupRecord.Reading;
 import io.slipway.volumes.backups.VolumeBackupRecord.Settings;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,6 +49,7 @@ public final class VolumeBackups {
     private static final int RUNNING_MAX = 32;
     private static final int RUNNING_ON_NODE_MAX = 2;
     private static final int SECRET_BYTES = 32;
+    private static final int READ_BACK_LEVEL = 4;
 
     private final ComponentContext context;
     private final VolumeBackupsCore core = new VolumeBackupsCore();
@@ -60,13 +64,39 @@ public final class VolumeBackups {
     private final Map<String, Delay> delays = new HashMap<>();
     private boolean planning;
 
-    private record Running(DataVolume volume, BackupCalls.Location location, CompletableFuture<?> result) {}
+    private record Running(DataVolume volume, BackupCalls.Location location, boolean pauses, CompletableFuture<?> result) {}
 
     /** The wait after a failure. It doubles, because each attempt may pause tasks. */
     private record Delay(long fromNanos, long nanos) {}
 
-    /** The good backups of a volume, newest first, and where they are. */
-    public record Stored(BackupCalls.Repository repository, List<BackupCalls.Snapshot> snapshots) {}
+    /**
+     * The backups of a volume, newest first, and where they are.
+     *
+     * @param repository that of the newest
+     * @param damaged the repositories of those from earlier generations, by their numbers
+     */
+    public record Stored(
+            BackupCalls.Repository repository,
+            List<BackupCalls.Snapshot> snapshots,
+            Map<Long, BackupCalls.Repository> damaged) {
+        public BackupCalls.Repository repositoryOf(long number) {
+            return damaged.getOrDefault(number, repository);
+        }
+
+        private Stored with(BackupCalls.Repository other, List<BackupCalls.Snapshot> found, boolean setAside) {
+            List<BackupCalls.Snapshot> all = new ArrayList<>(snapshots);
+            Map<Long, BackupCalls.Repository> where = new TreeMap<>(damaged);
+            for (BackupCalls.Snapshot one : found) {
+                if (snapshots.stream().noneMatch(known -> known.number() == one.number())) {
+                    all.add(one);
+                    if (setAside) {
+                        where.put(one.number(), other);
+                    }
+                }
+            }
+            return new Stored(snapshots.isEmpty() && !found.isEmpty() ? other : repository, all, where);
+        }
+    }
 
     /** Joins the log, which must not have been started yet. The context's loop can be shared. */
     public VolumeBackups(ComponentContext context, ReplicatedLog log) {
@@ -132,7 +162,7 @@ public final class VolumeBackups {
 
     /** Returns the time of the last good backup of the volume with this origin. */
     public Optional<Instant> lastBackup(String origin) {
-        return core.history(origin).flatMap(History::last).map(BackupCalls.Snapshot::time);
+        return core.lastGood(origin).map(BackupCalls.Snapshot::time);
     }
 
     private static Decision<VolumeBackupRecord, Void, Boolean> write(List<VolumeBackupRecord> records) {
@@ -198,7 +228,8 @@ public final class VolumeBackups {
         return String.valueOf(Failures.cause(failure).getMessage());
     }
 
-    CompletableFuture<DataListing> list(Predicate<String> shown) {
+    /** Lists all that has data, with its last backup and read-back. Fails unless this master leads. */
+    public CompletableFuture<DataListing> list(Predicate<String> shown) {
         return nodes().volumes()
                 .thenCompose(all ->
                         shell.submit((it, now) -> Decision.reply(DataListing.of(it, cluster.get(), all, shown))));
@@ -227,7 +258,8 @@ public final class VolumeBackups {
             throw new ApiError(409, "no volume was ever backed up; begin with 'slipway backup schedule --volumes'");
         }
         Optional<BackupCalls.Snapshot> known = core.history(volume.origin()).flatMap(History::last);
-        return search(core.settings().repositories(scheduled().location(), volume.origin()))
+        return discover(volume.origin())
+                .thenCompose(done -> search(repositories(scheduled(), volume.origin())))
                 .thenCompose(stored -> shell.submit((it, now) -> {
                     History history = it.history(volume.origin()).orElse(volume);
                     Optional<BackupCalls.Snapshot> newest =
@@ -239,11 +271,40 @@ public final class VolumeBackups {
                 }));
     }
 
-    private CompletableFuture<Stored> search(List<BackupCalls.Repository> candidates) {
-        return nodes().snapshots(candidates.get(0))
-                .thenCompose(found -> found.snapshots().isEmpty() && candidates.size() > 1
-                        ? search(candidates.subList(1, candidates.size()))
-                        : CompletableFuture.completedFuture(new Stored(candidates.get(0), found.snapshots())));
+    private List<List<BackupCalls.Repository>> repositories(ClusterBackups backups, String origin) {
+        return core.settings().repositories(backups.location(), origin, core.reading(origin).generation());
+    }
+
+    /** Records the generations that began after the backup from which this cluster was restored. */
+    private CompletableFuture<Boolean> discover(String origin) {
+        if (shell.formatLevel() < READ_BACK_LEVEL) {
+            return CompletableFuture.completedFuture(true);
+        }
+        int next = core.reading(origin).generation() + 1;
+        return search(core.settings().repositories(scheduled().location(), origin, next).stream()
+                        .map(series -> series.subList(0, 1))
+                        .toList())
+                .thenCompose(later -> later.snapshots().isEmpty()
+                        ? CompletableFuture.completedFuture(true)
+                        : shell.<Boolean>submit((it, now) ->
+                                        write(List.of(it.reading(origin).in(next, later.repository().url()))))
+                                .thenCompose(done -> discover(origin)));
+    }
+
+    /** Lists the generations of the first series that has backups. A damaged one must not hide those after it. */
+    private CompletableFuture<Stored> search(List<List<BackupCalls.Repository>> series) {
+        BackupCalls.Repository present = series.get(0).get(0);
+        CompletableFuture<Stored> all = CompletableFuture.completedFuture(new Stored(present, List.of(), Map.of()));
+        for (BackupCalls.Repository one : series.get(0)) {
+            all = all.thenCompose(later -> nodes().snapshots(one)
+                    .thenApply(found -> later.with(one, found.snapshots(), !one.equals(present)))
+                    .exceptionallyCompose(failure -> later.snapshots().isEmpty()
+                            ? CompletableFuture.failedFuture(failure)
+                            : CompletableFuture.completedFuture(later)));
+        }
+        return all.thenCompose(found -> found.snapshots().isEmpty() && series.size() > 1
+                ? search(series.subList(1, series.size()))
+                : CompletableFuture.completedFuture(found));
     }
 
     private void check() {
@@ -256,12 +317,18 @@ public final class VolumeBackups {
         obsolete.forEach(one -> one.result().cancel(true));
         if (!planning
                 && now.isPresent()
-                && (core.beginsRound(now.get()) || core.histories().stream().anyMatch(this::isDue))) {
+                && (core.beginsRound(now.get()) || core.histories().stream().anyMatch(one -> hasWork(one, now.get())))) {
             planning = true;
             var unused = nodes().volumes()
                     .thenComposeAsync(this::plan, context.loop())
                     .whenCompleteAsync((done, notLeading) -> planning = false, context.loop());
         }
+    }
+
+    private boolean hasWork(History volume, ClusterBackups backups) {
+        return isDue(volume)
+                || (!running.containsKey(volume.origin())
+                        && core.isReadBackDue(volume, backups, context.clock().now()));
     }
 
     private boolean isDue(History volume) {
@@ -294,49 +361,101 @@ public final class VolumeBackups {
         return last;
     }
 
-    /** Those that have waited longest come first. The replicas of an app take turns, and never pause together. */
+    /**
+     * Backups come before read-backs, and those that have waited longest first. The replicas of an app take turns, and
+     * never pause together. Read-backs use only half of the places, so that they leave some for backups.
+     */
     private void startDue(ClusterBackups backups, List<DataVolume> volumes) {
         Map<String, DataVolume> byOrigin = new HashMap<>();
         volumes.forEach(one -> byOrigin.put(one.origin(), one));
         for (History due : core.histories().stream()
-                .filter(this::isDue)
-                .sorted(Comparator.comparingLong(History::tried))
+                .filter(one -> hasWork(one, backups))
+                .sorted(Comparator.comparing((History one) -> !isDue(one)).thenComparingLong(History::tried))
                 .toList()) {
             DataVolume volume = byOrigin.get(due.origin());
-            List<DataVolume> busy =
-                    running.values().stream().map(Running::volume).toList();
-            if (volume != null
-                    && busy.size() < RUNNING_MAX
-                    && busy.stream().noneMatch(volume::mayShareTasksWith)
-                    && busy.stream()
-                                    .filter(one -> one.node().equals(volume.node()))
-                                    .count()
-                            < RUNNING_ON_NODE_MAX) {
-                start(backups, volume, due.wanted());
+            if (isDue(due)) {
+                if (volume != null && hasRoom(volume, 1)) {
+                    start(backups, volume, due.wanted());
+                }
+            } else if (volume == null || !isIn(backups, volume)) {
+                long request = backups.readBacks().requested();
+                var unused = shell.submitNow(
+                        (it, now) -> write(List.of(it.reading(due.origin()).unread(request, "", now))));
+            } else if (hasRoom(volume, 2)) {
+                readBack(backups, volume, due.last().orElseThrow().number());
             }
         }
     }
 
+    /** Whether it still exists, and has its last backup in the present location. */
+    private boolean isIn(ClusterBackups backups, DataVolume volume) {
+        String written = core.reading(volume.origin()).repository();
+        return volume.kind() == DataVolume.Kind.PRESENT
+                && (written.isEmpty() || written.equals(repositories(backups, volume.origin()).get(0).get(0).url()));
+    }
+
+    private boolean hasRoom(DataVolume volume, int share) {
+        List<DataVolume> busy = running.values().stream().map(Running::volume).toList();
+        return busy.size() < RUNNING_MAX / share
+                && running.values().stream().noneMatch(one -> one.pauses() && volume.mayShareTasksWith(one.volume()))
+                && busy.stream().filter(one -> one.node().equals(volume.node())).count() < RUNNING_ON_NODE_MAX / share;
+    }
+
     private void start(ClusterBackups backups, DataVolume volume, long round) {
-        List<BackupCalls.Repository> all = core.settings().repositories(backups.location(), volume.origin());
-        CompletableFuture<BackupCalls.Taken> result = nodes().take(
-                        volume.node(),
-                        new BackupCalls.Take(
-                                volume.framework(),
-                                volume.id(),
-                                all.get(0),
-                                volume.rules(),
-                                backups.keep(),
-                                all.subList(1, all.size())));
-        Running run = new Running(volume, backups.location(), result);
+        List<BackupCalls.Repository> all =
+                repositories(backups, volume.origin()).stream().flatMap(List::stream).toList();
+        long readBack = backups.readBacks().period().map(any -> core.reading(volume.origin()).number()).orElse(0L);
+        BackupCalls.Take order = new BackupCalls.Take(
+                volume.framework(),
+                volume.id(),
+                all.get(0),
+                volume.rules(),
+                new BackupCalls.Keep(backups.keep().newest(), backups.keep().days(), readBack),
+                all.subList(1, all.size()));
+        track(
+                volume,
+                backups,
+                true,
+                nodes().take(volume.node(), order),
+                taken -> succeeded(volume, round, taken, order.repository().url()),
+                message -> failed(volume, round, message));
+    }
+
+    private void readBack(ClusterBackups backups, DataVolume volume, long number) {
+        String origin = volume.origin();
+        long request = backups.readBacks().requested();
+        BackupCalls.ReadBack order = new BackupCalls.ReadBack(repositories(backups, origin).get(0).get(0), number);
+        track(
+                volume,
+                backups,
+                false,
+                nodes().readBack(volume.node(), order),
+                finding -> {
+                    var unused = shell.submitNow(
+                            (it, now) -> write(List.of(it.reading(origin).after(request, number, finding, now))));
+                },
+                why -> {
+                    var unused =
+                            shell.submitNow((it, now) -> write(List.of(it.reading(origin).unread(request, why, now))));
+                });
+    }
+
+    private <T> void track(
+            DataVolume volume,
+            ClusterBackups backups,
+            boolean pauses,
+            CompletableFuture<T> result,
+            Consumer<T> succeeded,
+            Consumer<String> failed) {
+        Running run = new Running(volume, backups.location(), pauses, result);
         running.put(volume.origin(), run);
         var unused = result.whenCompleteAsync(
-                (taken, failure) -> {
+                (answer, failure) -> {
                     if (running.remove(volume.origin(), run)) {
                         if (failure == null) {
-                            succeeded(volume, round, taken);
+                            succeeded.accept(answer);
                         } else {
-                            failed(volume, round, message(failure));
+                            failed.accept(message(failure));
                         }
                         check();
                     }
@@ -344,9 +463,15 @@ public final class VolumeBackups {
                 context.loop());
     }
 
-    private void succeeded(DataVolume volume, long round, BackupCalls.Taken taken) {
-        var unused = shell.submitNow((it, now) -> write(
-                List.of(it.history(volume.origin()).orElse(History.of(volume)).succeeded(round, taken, now))));
+    private void succeeded(DataVolume volume, long round, BackupCalls.Taken taken, String repository) {
+        var unused = shell.submitNow((it, now) -> {
+            History history = it.history(volume.origin()).orElse(History.of(volume)).succeeded(round, taken, now);
+            Reading reading = it.reading(volume.origin());
+            return write(
+                    shell.formatLevel() < READ_BACK_LEVEL || reading.repository().equals(repository)
+                            ? List.of(history)
+                            : List.of(history, reading.in(reading.generation(), repository)));
+        });
         context.metrics().count("backup.volume.runs", "result", "succeeded");
         context.events()
                 .log(

@@ -1,13 +1,17 @@
 package io.slipway.volumes.backups;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.replication.Core;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.time.Periodic;
 import io.slipway.volumes.backups.VolumeBackupRecord.History;
+import io.slipway.volumes.backups.VolumeBackupRecord.Reading;
 import io.slipway.volumes.backups.VolumeBackupRecord.Settings;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,13 +33,20 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the backups of volumes", "version")
             .with("settings", Settings.class)
             .with("history", History.class)
+            .with("reading", Reading.class)
             .with("forgotten", VolumeBackupRecord.Forgotten.class)
             .with("", Saved.class);
 
     private volatile Settings settings = OFF;
     private volatile PersistentMap<String, History> histories = PersistentMap.of();
 
-    private record Saved(Settings settings, List<History> histories) {}
+    private volatile PersistentMap<String, Reading> readings = PersistentMap.of();
+
+    private record Saved(
+            Settings settings,
+            List<History> histories,
+            @Since(level = 4, feature = "reading backups back") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+                    List<Reading> readings) {}
 
     Settings settings() {
         return settings;
@@ -47,6 +58,53 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
 
     Optional<History> history(String origin) {
         return Optional.ofNullable(histories.get(origin));
+    }
+
+    Reading reading(String origin) {
+        return Optional.ofNullable(readings.get(origin)).orElseGet(() -> Reading.of(origin));
+    }
+
+    /** Returns the last backup, unless its repository has damage. */
+    Optional<BackupCalls.Snapshot> lastGood(String origin) {
+        return history(origin).flatMap(History::last).filter(any -> reading(origin).damage().isEmpty());
+    }
+
+    /** Whether the last round has asked for a backup of it. */
+    private boolean isCovered(History volume) {
+        return volume.wanted() == settings.round();
+    }
+
+    boolean isReadBackRequested(History volume, ClusterBackups cluster) {
+        return isReadable(volume) && cluster.readBacks().requested() > reading(volume.origin()).request();
+    }
+
+    boolean isReadBackDue(History volume, ClusterBackups cluster, Instant now) {
+        Reading last = reading(volume.origin());
+        return isReadBackRequested(volume, cluster)
+                || cluster.readBacks()
+                        .period()
+                        .filter(period -> isReadable(volume)
+                                && Periodic.isDue(period, last.tried(), !last.failure().isEmpty(), now))
+                        .isPresent();
+    }
+
+    private boolean isReadable(History volume) {
+        return isCovered(volume) && lastGood(volume.origin()).isPresent();
+    }
+
+    private List<Problem> readBackProblems(History volume) {
+        Reading last = reading(volume.origin());
+        String name = volume.title().name();
+        String backups = "the backups of " + volume.title().text();
+        if (!last.damage().isEmpty()) {
+            String cause = backups + " are damaged (" + last.damage()
+                    + "); check that storage, and take a new backup, which uses none of their data";
+            return List.of(Problem.critical("volume-backup-damaged", name, cause, "slipway backup run"));
+        }
+        String cause = backups + " cannot be read back: " + last.failure();
+        return last.failure().isEmpty()
+                ? List.of()
+                : List.of(Problem.warning("volume-backup-unread", name, cause, "slipway backup read-back"));
     }
 
     String exemption(DataVolume volume) {
@@ -114,7 +172,7 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
         for (History one : histories()) {
             String name = one.title().name();
             String backup = "the backup of " + one.title().text();
-            List<Problem> own = new ArrayList<>();
+            List<Problem> own = new ArrayList<>(isCovered(one) ? readBackProblems(one) : List.of());
             if (!one.failure().isEmpty()) {
                 own.add(Problem.warning(
                         "volume-backup-failed",
@@ -140,12 +198,17 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     @Override
     public void apply(VolumeBackupRecord record) {
         PersistentMap<String, History> old = histories;
+        PersistentMap<String, Reading> read = readings;
         if (record instanceof Settings changed) {
             settings = changed;
         } else if (record instanceof History history) {
             histories = old.with(history.origin(), history);
+        } else if (record instanceof Reading reading) {
+            readings = read.with(reading.origin(), reading);
         } else {
-            histories = old.without(((VolumeBackupRecord.Forgotten) record).origin());
+            String origin = ((VolumeBackupRecord.Forgotten) record).origin();
+            histories = old.without(origin);
+            readings = reading(origin).generation() == 0 ? read.without(origin) : read;
         }
     }
 
@@ -161,14 +224,16 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
 
     @Override
     public byte[] snapshot() {
-        return CODEC.encode(new Saved(settings, List.copyOf(histories())));
+        return CODEC.encode(new Saved(settings, List.copyOf(histories()), List.copyOf(readings.values())));
     }
 
     @Override
     public void restore(byte[] snapshot) {
-        Saved saved = snapshot.length == 0 ? new Saved(OFF, List.of()) : CODEC.decode(snapshot, Saved.class);
+        Saved saved = snapshot.length == 0 ? new Saved(OFF, List.of(), List.of()) : CODEC.decode(snapshot, Saved.class);
         settings = saved.settings();
         histories = PersistentMap.of();
+        readings = PersistentMap.of();
         saved.histories().forEach(this::apply);
+        saved.readings().forEach(this::apply);
     }
 }

@@ -35,6 +35,11 @@ class VolumeBackupsTest implements DataNodes {
     private String series = "first";
     private long runs;
     private boolean paused;
+    private Optional<Duration> period = Optional.empty();
+    private long requested;
+    private final List<BackupCalls.ReadBack> readBacks = new ArrayList<>();
+    private CompletableFuture<BackupCalls.Finding> finding = new CompletableFuture<>();
+    private List<BackupCalls.Snapshot> secondGeneration = List.of();
     private MemoryLog log;
     private VolumeBackups backups;
 
@@ -64,6 +69,10 @@ class VolumeBackupsTest implements DataNodes {
 
     @Override
     public CompletableFuture<BackupCalls.Snapshots> snapshots(BackupCalls.Repository repository) {
+        if (repository.path().contains(".")) {
+            return CompletableFuture.completedFuture(
+                    new BackupCalls.Snapshots(repository.path().endsWith(".1") ? secondGeneration : List.of()));
+        }
         return CompletableFuture.completedFuture(
                 new BackupCalls.Snapshots(repository.path().contains("/first/") ? List.of(snapshot) : List.of()));
     }
@@ -79,7 +88,8 @@ class VolumeBackupsTest implements DataNodes {
                 runs,
                 true,
                 paused,
-                Optional.empty())));
+                Optional.empty(),
+                new ClusterBackups.ReadBacks(period, requested, Optional.empty()))));
         log.start();
         time.settle();
         assertThat(done(backups.set(true))).isEmpty();
@@ -257,12 +267,108 @@ class VolumeBackupsTest implements DataNodes {
         add("/alone", 0);
         Map.of("/dumps", Map.of("SLIPWAY_BACKUP_ONLY", "all.sql"), "/two", Map.<String, String>of())
                 .forEach((app, labels) -> volumes.add(new DataVolume(
-                        app, "f", app, new DataVolume.Title(app, app, 0, "data"), DataVolume.Kind.PRESENT, NODE, List.of(labels), true)));
+                        app,
+                        "f",
+                        app,
+                        new DataVolume.Title(app, app, 0, "data"),
+                        DataVolume.Kind.PRESENT,
+                        NODE,
+                        List.of(labels),
+                        true)));
 
         assertThat(listing().volumes())
                 .hasSize(3)
                 .filteredOn(row -> row.note().contains("another moment"))
                 .map(DataListing.DataRow::app)
                 .containsExactly("/two");
+    }
+
+    @Override
+    public CompletableFuture<BackupCalls.Finding> readBack(Node node, BackupCalls.ReadBack order) {
+        readBacks.add(order);
+        finding = new CompletableFuture<>();
+        return finding;
+    }
+
+    private void finds(String damage) {
+        time.advance(Duration.ofSeconds(1));
+        assertThat(finding.complete(new BackupCalls.Finding(damage)))
+                .as("a read-back runs")
+                .isTrue();
+        time.settle();
+    }
+
+    @Test
+    void aBackupIsReadBackAtFirstThenPeriodicallyAndOnRequest() {
+        period = Optional.of(Duration.ofHours(3));
+        add("/shop/db", 0);
+        round();
+        succeed(0);
+        finds("");
+        assertThat(listing().volumes().get(0).readBack()).isPresent();
+        round();
+        assertThat(orders.get(1).keep().readBack())
+                .as("the retention spares it")
+                .isEqualTo(7);
+        succeed(1);
+        time.advance(Duration.ofHours(2));
+        assertThat(readBacks).hasSize(1);
+
+        time.advance(Duration.ofHours(1));
+        finding.completeExceptionally(new ApiError(422, "no route to host"));
+        time.settle();
+        assertThat(backups.problems()).map(Problem::kind).containsExactly("volume-backup-unread");
+        assertThat(backups.lastBackup("/shop/db0")).isPresent();
+
+        requested++;
+        assertThat(listing().volumes().get(0).readingBack()).isTrue();
+        finds("");
+        assertThat(backups.problems()).isEmpty();
+
+        volumes.clear();
+        requested++;
+        time.advance(Duration.ofSeconds(1));
+        assertThat(listing().volumes().get(0).readingBack())
+                .as("nobody waits for a removed volume")
+                .isFalse();
+        assertThat(readBacks).hasSize(3);
+    }
+
+    @Test
+    void damageIsAProblemUntilABackupIsInANewRepository() {
+        period = Optional.of(Duration.ofDays(7));
+        add("/shop/db", 0);
+        round();
+        succeed(0);
+        finds("a pack is wrong");
+        log.takeSnapshots();
+        time.settle();
+        log.crash();
+        start();
+        assertThat(backups.problems()).map(Problem::kind).containsExactly("volume-backup-damaged");
+        assertThat(done(backups.find("/shop/db", "/shop/db0")).damaged()).containsOnlyKeys(7L);
+        assertThat(backups.lastBackup("/shop/db0")).isEmpty();
+        assertThat(listing().volumes().get(0))
+                .matches(row -> row.last().isEmpty() && row.readBack().isEmpty() && row.unread());
+
+        round();
+        BackupCalls.Repository damaged = orders.get(0).repository();
+        assertThat(orders.get(1).repository().path()).isEqualTo(damaged.path() + ".1");
+        assertThat(orders.get(1).earlier()).containsExactly(damaged);
+        succeed(1);
+        finds("");
+        assertThat(readBacks.get(1).repository()).isEqualTo(orders.get(1).repository());
+        assertThat(backups.problems()).isEmpty();
+    }
+
+    @Test
+    void aRestoredClusterFindsTheRepositoryThatReplacedADamagedOne() {
+        add("/shop/db", 0);
+        secondGeneration = List.of(new BackupCalls.Snapshot(8, Instant.EPOCH, 1));
+        VolumeBackups.Stored found = done(backups.find("/shop/db", "/shop/db0"));
+        assertThat(found.snapshots()).map(BackupCalls.Snapshot::number).containsExactly(8L, 7L);
+        assertThat(found.repositoryOf(8).path()).isEqualTo(found.repositoryOf(7).path() + ".1");
+        round();
+        assertThat(orders.get(0).repository()).isEqualTo(found.repositoryOf(8));
     }
 }
