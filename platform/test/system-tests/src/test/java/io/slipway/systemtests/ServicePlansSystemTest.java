@@ -134,7 +134,7 @@ class ServicePlansSystemTest {
         run("package", "install", "kafka", "--wait", "--set", "node.heap=128", "--set", "node.mem=384");
         assertThat(voters()).isEqualTo("dynamic [0]");
 
-        run("service", "kafka", "topic", "create", "kept", "--partitions", "1");
+        run("service", "kafka", "topic", "create", "kept", "--partitions", "1", "--replicas", "1");
         assertThat(slipway.cli("package", "update", "kafka", "--set=node.mem=99000000")
                         .err())
                 .contains("would not fit where its data is");

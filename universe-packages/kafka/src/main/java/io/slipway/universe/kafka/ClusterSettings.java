@@ -42,22 +42,22 @@ final class ClusterSettings {
         return Optional.ofNullable(parsed.getProperty(MIN_IN_SYNC)).map(String::strip);
     }
 
-    /** Sets the value in the cluster as soon as the broker serves. Blocks until then. */
-    static void apply(BrokerConnection broker, String minInSync) {
+    /** Sets a value in the cluster as soon as the broker serves. Blocks until then. */
+    static void apply(BrokerConnection broker, String name, String value) {
         ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
-        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(MIN_IN_SYNC, minInSync), AlterConfigOp.OpType.SET);
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
         Retry.Attempts attempts = Retry.every(RETRY_INTERVAL).start();
         do {
             try (Admin admin = broker.admin("slipway-settings", TIMEOUT_MS)) {
                 admin.incrementalAlterConfigs(Map.of(cluster, List.of(set)))
                         .all()
                         .get();
-                System.out.println(MIN_IN_SYNC + " of the cluster is " + minInSync);
+                System.out.println(name + " of the cluster is " + value);
                 return;
             } catch (ExecutionException | KafkaException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 if (!(cause instanceof RetriableException)) {
-                    System.err.println("cannot set " + MIN_IN_SYNC + " of the cluster to " + minInSync + ": " + cause);
+                    System.err.println("cannot set " + name + " of the cluster to " + value + ": " + cause);
                     return;
                 }
             } catch (InterruptedException e) {

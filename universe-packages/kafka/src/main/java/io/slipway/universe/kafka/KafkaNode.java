@@ -19,6 +19,7 @@ import io.slipway.universe.kafka.disk.DiskLimits;
 import io.slipway.universe.kafka.operation.KafkaOperations;
 import io.slipway.universe.kafka.operation.QuorumMember;
 import io.slipway.universe.kafka.operation.RemovedNodes;
+import io.slipway.universe.kafka.operation.ReplicaGrowth;
 import io.slipway.universe.kafka.quorum.KafkaIds;
 import io.slipway.universe.kafka.quorum.Quorum;
 import io.slipway.universe.kafka.quorum.QuorumFile;
@@ -94,6 +95,8 @@ public final class KafkaNode {
         operations.putAll(access.operations(broker, probe::hasCaughtUp));
         operations.computeIfPresent("in-sync", (name, replicas) -> member.inSync(replicas));
         operations.put("up-to-date", member.upToDate(discovery));
+        ReplicaGrowth growth = new ReplicaGrowth(broker, properties(CONFIGURATION));
+        operations.put("grow-replicas", new OnceServing(probe::hasCaughtUp, growth::run));
         RemovedNodes removed = new RemovedNodes(broker, node.quorumNode(), discovery);
         operations.put("forget-removed-nodes", new OnceServing(probe::hasCaughtUp, removed::forget));
         BrokerDecommission leaving = new BrokerDecommission(
@@ -102,8 +105,11 @@ public final class KafkaNode {
         OperationServer.serve(health, environment, node.appId(), node.index(), operations);
         GracefulShutdown.onSigterm(environment, node.appId(), node.index(), leaving);
         ClusterSettings.minInSync(node.more()).ifPresent(value -> {
-            Daemons.start("cluster-settings", () -> ClusterSettings.apply(broker, value));
+            Daemons.start("cluster-settings", () -> ClusterSettings.apply(broker, ClusterSettings.MIN_IN_SYNC, value));
         });
+        if (node.controllers() == 1 && node.index() == 0) {
+            Daemons.start("single-node", () -> ClusterSettings.apply(broker, ReplicaGrowth.LIMITED, "true"));
+        }
         format(node, access, file);
         member.keep();
         ConsoleServer.start(new TopicConsole(broker));
@@ -132,11 +138,7 @@ public final class KafkaNode {
     static void prepareStorage(String clusterId, Path metadata, List<String> options, PrintStream out)
             throws IOException, ReflectiveOperationException {
         if (Files.exists(metadata)) {
-            Properties properties = new Properties();
-            try (InputStream in = Files.newInputStream(metadata)) {
-                properties.load(in);
-            }
-            String found = properties.getProperty("cluster.id", "");
+            String found = properties(metadata).getProperty("cluster.id", "");
             if (!found.equals(clusterId)) {
                 throw new IllegalStateException(
                         "the data in " + metadata.toAbsolutePath().getParent() + " belongs to the Kafka cluster"
@@ -157,6 +159,14 @@ public final class KafkaNode {
         if (!Integer.valueOf(0).equals(exit)) {
             throw new IllegalStateException("cannot format the storage; see the lines above");
         }
+    }
+
+    private static Properties properties(Path file) throws IOException {
+        Properties properties = new Properties();
+        try (InputStream in = Files.newInputStream(file)) {
+            properties.load(in);
+        }
+        return properties;
     }
 
     /** Calls Kafka by reflection: it is not on the class path at compile time. */

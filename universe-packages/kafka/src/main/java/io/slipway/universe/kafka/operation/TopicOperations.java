@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
@@ -47,9 +48,12 @@ final class TopicOperations {
             // It was created by an earlier attempt of the same step, or before.
             return "the topic " + topic + " exists" + warning(admin, topic, parameters);
         }
-        get(admin.createTopics(
+        Uuid id = get(admin.createTopics(
                         List.of(new NewTopic(topic, partitions, replicas.map(Integer::shortValue)).configs(settings)))
-                .all());
+                .topicId(topic));
+        if (replicas.equals(Optional.of(1))) {
+            ReplicaGrowth.choose(admin, id, true);
+        }
         return "created the topic " + topic;
     }
 

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
@@ -32,11 +33,18 @@ final class TopicReplicas {
         int wanted = TopicOperations.number(parameters, "replicas")
                 .orElseThrow(() -> new IllegalArgumentException("set the parameter 'replicas' to the new number"));
         MoveThrottle throttle = MoveThrottle.of(parameters);
-        return admin.call(client -> change(client, topic, wanted, throttle, progress));
+        return admin.call(client -> {
+            String done = change(client, topic, wanted, throttle, progress);
+            Uuid id = Objects.requireNonNull(
+                            get(client.describeTopics(List.of(topic)).allTopicNames())
+                                    .get(topic))
+                    .topicId();
+            ReplicaGrowth.choose(client, id, wanted == 1);
+            return done;
+        });
     }
 
-    private static String change(
-            Admin admin, String topic, int wanted, MoveThrottle throttle, NodeOperation.Progress progress)
+    static String change(Admin admin, String topic, int wanted, MoveThrottle throttle, NodeOperation.Progress progress)
             throws InterruptedException {
         Set<String> names =
                 get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());

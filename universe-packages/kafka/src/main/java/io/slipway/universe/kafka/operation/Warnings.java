@@ -24,9 +24,11 @@ final class Warnings {
         for (Node node : get(admin.describeCluster().nodes())) {
             racks.put(node.id(), Objects.requireNonNullElse(node.rack(), node.host()));
         }
+        List<String> notes = new ArrayList<>(Racks.notes(racks));
+        ReplicaGrowth.fewer(admin, Math.min(3, racks.size())).ifPresent(notes::add);
         return Json.object()
                 .with("warnings", Json.texts(warnings))
-                .with("notes", Json.texts(Racks.notes(racks)))
+                .with("notes", Json.texts(notes))
                 .toString();
     }
 }
