@@ -19,6 +19,7 @@ import io.slipway.node.settings.MasterSettings;
 import io.slipway.node.settings.MembershipSettings;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.config.Source;
+import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
@@ -142,5 +143,24 @@ class BackupCommandsTest {
         door = new LoopbackTransport(new Router());
         run(0, "backup fetch --from ~/backups --output ~/fetched");
         assertThat(run(0, "backup verify ~/fetched --key-file ~/key")).contains("the key opens it");
+    }
+
+    @Test
+    void readsBackAndRehearsesWithoutAClusterOrAWrite() throws IOException {
+        assertThat(run(0, "backup schedule --to ~/backups --key-file ~/key --change-key --cron @yearly"))
+                .contains("--read-back 7d");
+        assertThat(run(1, "backup read-back"))
+                .as("the saved cluster is not finalized")
+                .contains("finalize");
+        run(0, "backup schedule --off");
+        door = new LoopbackTransport(new Router());
+        Path work = Files.createDirectory(folder.resolve("work"));
+        List<Path> stored = FileTree.deepestFirst(folder.resolve("backups"));
+        String rehearse = "backup rehearse --from ~/backups --work-dir ~/work --key-file ";
+
+        assertThat(run(1, rehearse + SAVED_KEY)).contains("wrong key");
+        assertThat(run(0, rehearse + "~/key")).containsPattern("[1-9] users?,").contains("has succeeded");
+        assertThat(work).isEmptyDirectory();
+        assertThat(FileTree.deepestFirst(folder.resolve("backups"))).isEqualTo(stored);
     }
 }

@@ -196,15 +196,23 @@ class AgentBackupsTest {
         take(List.of());
         Path stored = Path.of(repository.url());
         String files = shell(stored, "find . -printf '%p %C@\\n'");
-        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage()).isEmpty();
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage())
+                .isEmpty();
         assertThat(shell(stored, "find . -printf '%p %C@\\n'")).isEqualTo(files);
-        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 2)).damage()).contains("backup 2 is gone");
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 2)).damage())
+                .contains("backup 2 is gone");
 
-        shell(stored, "pack=$(ls -S data/*/* | head -n 1); chmod u+w $pack; printf wrong | dd of=$pack bs=1 seek=999 conv=notrunc 2>&1");
-        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage()).containsIgnoringCase("pack");
+        shell(
+                stored,
+                "pack=$(ls -S data/*/* | head -n 1); chmod u+w $pack; printf wrong | dd of=$pack bs=1 seek=999 conv=notrunc 2>&1");
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage())
+                .containsIgnoringCase("pack");
         shell(stored, "rm -rf ./*");
-        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage()).contains("backup 1 is gone");
+        assertThat(backups.readBack(new BackupCalls.ReadBack(repository, 1)).damage())
+                .contains("backup 1 is gone");
         shell(folder, "rm store/*.backup");
-        assertThatThrownBy(() -> backups.readBack(new BackupCalls.ReadBack(repository, 1))).as("a folder that is not mounted is no damage").hasMessageContaining("mount");
+        assertThatThrownBy(() -> backups.readBack(new BackupCalls.ReadBack(repository, 1)))
+                .as("a folder that is not mounted is no damage")
+                .hasMessageContaining("mount");
     }
 }

@@ -37,6 +37,14 @@ public final class Backups {
         return api.send("POST", PATH, Json.object()).get("run").number(0);
     }
 
+    /**
+     * Starts to read all backups back. It has ended when {@code readBack.served} of the {@link #status} has reached the
+     * returned number, and no volume is {@link DataVolume#readingBack}.
+     */
+    public long readBack() {
+        return api.send("POST", PATH + "/read-back", Json.object()).get("run").number(0);
+    }
+
     /** The backups at the location of the schedule, newest first. */
     public List<Json> list() {
         return api.get(PATH + "/files").get("backups").items();
@@ -75,6 +83,11 @@ public final class Backups {
         /** The time of the last good backup of the masters' state. */
         public Optional<String> clusterBackup() {
             return json.get("clusterBackup").text();
+        }
+
+        /** When their backups were last read back and found intact. */
+        public Optional<String> clusterReadBack() {
+            return json.get("clusterReadBack").text();
         }
 
         public List<DataVolume> volumes() {
@@ -144,6 +157,21 @@ public final class Backups {
             return json.get("skipped").flag(false);
         }
 
+        /** When its backups were last read back and found intact. */
+        public Optional<String> readBack() {
+            return json.get("readBack").text();
+        }
+
+        /** Whether a read-back that was asked for waits or runs. */
+        public boolean readingBack() {
+            return json.get("readingBack").flag(false);
+        }
+
+        /** Whether the last read-back has failed or found damage, as its {@link #note} says. */
+        public boolean unread() {
+            return json.get("unread").flag(false);
+        }
+
         /** Its name, with the instance and the path if it belongs to one. */
         public String title() {
             return name()
@@ -171,6 +199,11 @@ public final class Backups {
         public long bytes() {
             return json.get("bytes").number(0);
         }
+
+        /** Whether its repository has damage, so that a restore from it may fail. */
+        public boolean damaged() {
+            return json.get("damaged").flag(false);
+        }
     }
 
     /** @param path of an app, a pod or a group; {@code /} for all that the caller sees */
@@ -187,7 +220,9 @@ public final class Backups {
 
     /** The backups of a volume that the location has, newest first. */
     public List<Snapshot> snapshots(DataVolume volume) {
-        return api.get(PATH + "/data/snapshots" + query(volume)).get("snapshots").items().stream()
+        Json all = api.get(PATH + "/data/snapshots" + query(volume));
+        return all.get("snapshots").items().stream()
+                .map(one -> all.get("damaged").items().contains(one.get("number")) ? one.with("damaged", true) : one)
                 .map(Snapshot::new)
                 .toList();
     }

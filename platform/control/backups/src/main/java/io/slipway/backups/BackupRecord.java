@@ -140,8 +140,9 @@ sealed interface BackupRecord {
         }
 
         ReadBack after(long request, StoredFiles found, Instant now) {
-            List<String> fresh =
-                    found.damaged().stream().filter(name -> !damaged.contains(name)).toList();
+            List<String> fresh = found.damaged().stream()
+                    .filter(name -> !damaged.contains(name))
+                    .toList();
             String news = found.newest().isEmpty()
                     ? "the location has no intact backup of the cluster"
                     : fresh.isEmpty() ? "" : "the checksum of " + String.join(", ", fresh) + " is wrong";

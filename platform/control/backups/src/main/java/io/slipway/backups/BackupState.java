@@ -20,8 +20,7 @@ record BackupState(
     static final BackupState EMPTY = new BackupState(
             new BackupRecord.Settings(Optional.empty(), "", ""),
             Optional.empty(),
-            new BackupRecord.Results(
-                    0, Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
+            new BackupRecord.Results(0, Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
             Optional.empty());
     static final String PAUSED = "scheduled backups are paused, because this cluster was restored under another name or"
             + " in another folder and must not delete the backups of the original";
@@ -87,7 +86,11 @@ record BackupState(
                         || schedule()
                                 .flatMap(BackupSchedule::readBackPeriod)
                                 .filter(period -> results.last().isPresent()
-                                        && Periodic.isDue(period, last.tried(), !last.failure().isEmpty(), now))
+                                        && Periodic.isDue(
+                                                period,
+                                                last.tried(),
+                                                !last.failure().isEmpty(),
+                                                now))
                                 .isPresent());
     }
 

@@ -160,8 +160,7 @@ public final class ScheduledBackups {
     /** Tries the location first, so that a mistake does not replace a schedule that works. */
     CompletableFuture<Boolean> change(ScheduleChange change) {
         String random = context.ids().hex(4);
-        return shell.<BackupSchedule>submit(
-                        (it, now) -> Decision.reply(
+        return shell.<BackupSchedule>submit((it, now) -> Decision.reply(
                         change.applyTo(it.state().schedule(), shell.formatLevel() >= READ_BACK_LEVEL, now)))
                 .thenCompose(schedule -> inStore(schedule, store -> {
                     BackupRun.probe(store, "slipway-probe-" + random);
@@ -198,7 +197,8 @@ public final class ScheduledBackups {
                     && !old.schedule().map(BackupSchedule::location).equals(schedule.map(BackupSchedule::location))) {
                 running = false; // a location that hangs must not hold up its replacement
             }
-            Optional<BackupRecord.ReadBack> elsewhere = it.state().readBack()
+            Optional<BackupRecord.ReadBack> elsewhere = it.state()
+                    .readBack()
                     .filter(any -> !own || !address(old.schedule()).equals(address(schedule)))
                     .map(BackupRecord.ReadBack::anew);
             return write(
@@ -266,20 +266,23 @@ public final class ScheduledBackups {
             return;
         }
         readingBack = true;
-        CompletableFuture<StoredFiles> files =
-                inStore(schedule(state), store -> StoredFiles.readBack(store, state.settings().series()));
+        CompletableFuture<StoredFiles> files = inStore(
+                schedule(state),
+                store -> StoredFiles.readBack(store, state.settings().series()));
         EventLoop.Timer limit = context.loop()
                 .schedule(
                         READ_BACK_LIMIT,
-                        () -> files.completeExceptionally(new BackupException(schedule(state).location()
-                                + " did not deliver them within " + READ_BACK_LIMIT.toHours() + " hours")));
+                        () -> files.completeExceptionally(
+                                new BackupException(schedule(state).location() + " did not deliver them within "
+                                        + READ_BACK_LIMIT.toHours() + " hours")));
         var unused = files.whenCompleteAsync(
                 (found, failure) -> {
                     limit.cancel();
                     readingBack = false;
-                    var written = shell.submitNow((it, now) -> it.state().settings().equals(state.settings())
-                            ? afterReadBack(state, it.state(), found, failure, now)
-                            : write());
+                    var unusedWrite =
+                            shell.submitNow((it, now) -> it.state().settings().equals(state.settings())
+                                    ? afterReadBack(state, it.state(), found, failure, now)
+                                    : write());
                 },
                 context.loop());
     }
@@ -288,12 +291,15 @@ public final class ScheduledBackups {
             BackupState before, BackupState state, StoredFiles found, @Nullable Throwable failure, Instant now) {
         long request = before.reading().requested();
         if (failure != null) {
-            return write(state.reading().failed(request, String.valueOf(Failures.cause(failure).getMessage()), now));
+            return write(state.reading()
+                    .failed(request, String.valueOf(Failures.cause(failure).getMessage()), now));
         }
         BackupRecord.ReadBack result = state.reading().after(request, found, now);
         boolean lastIsGone = state.results().last().equals(before.results().last())
-                && state.results().last()
-                        .filter(last -> found.newest().isEmpty() || found.damaged().contains(last.name()))
+                && state.results()
+                        .last()
+                        .filter(last ->
+                                found.newest().isEmpty() || found.damaged().contains(last.name()))
                         .isPresent();
         return lastIsGone ? write(result, state.results().withLast(found.newest())) : write(result);
     }
@@ -395,8 +401,10 @@ public final class ScheduledBackups {
     private void ended(BackupRun.Outcome outcome) {
         running = false;
         var unused = shell.submitNow((it, now) -> write(
-                it.state().readBack()
-                        .filter(last -> outcome.backup().isPresent() && !last.damage().isEmpty())
+                it.state()
+                        .readBack()
+                        .filter(last ->
+                                outcome.backup().isPresent() && !last.damage().isEmpty())
                         .map(BackupRecord.ReadBack::madeUpFor),
                 it.state().results().after(outcome, now)));
         context.metrics().count("backup.runs", "result", outcome.backup().isPresent() ? "succeeded" : "failed");

@@ -23,7 +23,9 @@ record StoredFiles(Optional<StoredBackup> newest, List<String> damaged) {
         Set<String> names = new TreeSet<>(store.list().keySet());
         List<String> damaged = new ArrayList<>();
         for (String name : names) {
-            if (StoredBackup.parse(name, 0).filter(one -> one.series().equals(series)).isPresent()) {
+            if (StoredBackup.parse(name, 0)
+                    .filter(one -> one.series().equals(series))
+                    .isPresent()) {
                 String mark = name + BackupOrder.DAMAGED;
                 if (isDamaged(store, name)) {
                     damaged.add(name);

@@ -290,7 +290,9 @@ class ScheduledBackupsTest {
     void aDamagedFileIsNoBackupAndDoesNotDisplaceAnIntactOne() {
         time.advance(HOUR.multipliedBy(2));
         assertThat(backups.health().problems()).isEmpty();
-        assertThat(send("GET", "", "").text()).contains("\"readBack\":\"7d\"").containsPattern("\"readBack\":\\{[^}]*\"time\"");
+        assertThat(send("GET", "", "").text())
+                .contains("\"readBack\":\"7d\"")
+                .containsPattern("\"readBack\":\\{[^}]*\"time\"");
         String newest = store.backups().get(0).name();
         String older = store.backups().get(1).name();
         Objects.requireNonNull(files.get(newest))[60] ^= 1;

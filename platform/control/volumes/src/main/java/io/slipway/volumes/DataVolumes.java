@@ -89,7 +89,8 @@ public final class DataVolumes {
                 && at.index() == 0
                 && inventory.volumes().stream()
                         .filter(other -> other.location().app().equals(at.app()))
-                        .allMatch(other -> other.location().index() == 0 || other.tasks().isEmpty());
+                        .allMatch(other ->
+                                other.location().index() == 0 || other.tasks().isEmpty());
         Map<String, String> labels = new HashMap<>(user.labels());
         labels.put("SLIPWAY_BACKUP_OFF", String.valueOf(!alone));
         return labels;

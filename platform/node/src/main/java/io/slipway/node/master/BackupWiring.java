@@ -19,7 +19,7 @@ record BackupWiring(VolumeBackups volumes) {
                 context,
                 log,
                 cluster,
-                progress -> volumes.follow(() -> progress.get().map(one -> followed(one, one.location()))));
+                progress -> volumes.follow(() -> progress.get().map(BackupWiring::followed)));
         return started.withHealth(() -> {
             UnitHealth unit = started.health().orElseThrow().get();
             return unit.withProblems(Stream.concat(unit.problems().stream(), volumes.problems().stream())
@@ -27,7 +27,8 @@ record BackupWiring(VolumeBackups volumes) {
         });
     }
 
-    static ClusterBackups followed(BackupProgress progress, BackupLocation at) {
+    private static ClusterBackups followed(BackupProgress progress) {
+        BackupLocation at = progress.location();
         return new ClusterBackups(
                 new BackupCalls.Location(
                         at.address(),

@@ -33,6 +33,7 @@ import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.settings.VipSettings;
 import io.slipway.overview.changes.WatchedWrites;
 import io.slipway.placement.Strategy;
+import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.health.UnitHealth;
@@ -51,6 +52,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 
 /** Starts the {@link Components} of a master on its log, and puts them behind its front door. */
@@ -117,13 +119,20 @@ public final class ControlPlane {
     public record Tls(
             LogTls log, SSLContext masters, Function<Machines, HttpHandler> joinApi, Supplier<UnitHealth> health) {}
 
-    private ControlPlane(ProcessContext process, Config config, Home home, Consumer<String> onFailure) {
-        Optional<PendingRestore> restored = PendingRestore.of(home);
+    /** @param joined returns the log as the components see it */
+    ControlPlane(
+            ProcessContext process,
+            Config config,
+            Home home,
+            Optional<PendingRestore> restored,
+            UnaryOperator<ReplicatedLog> joined,
+            Consumer<String> onFailure) {
         CompletableFuture<SchedulerApi> scheduling = new CompletableFuture<>();
         base = Foundation.open(
                 process,
                 config,
                 home,
+                joined,
                 () -> scheduling.isDone() && scheduling.join().isLeading(),
                 onFailure);
         HttpTransport leader = asNode(config, new LoopbackTransport(when(forwarding)));
@@ -164,7 +173,8 @@ public final class ControlPlane {
         EpochWiring.fence(home).ifPresent(fence -> {
             throw new NodeException(fence.successor().explanation());
         });
-        ControlPlane controlPlane = new ControlPlane(process, config, home, onFailure);
+        ControlPlane controlPlane =
+                new ControlPlane(process, config, home, PendingRestore.of(home), log -> log, onFailure);
         controlPlane.base.startLog();
         return controlPlane;
     }
@@ -231,6 +241,10 @@ public final class ControlPlane {
     private static HttpHandler when(CompletableFuture<HttpHandler> open) {
         return request -> open.<HttpResponse>thenCompose(
                 handler -> handler.handle(request).thenApply(response -> response));
+    }
+
+    SharedComponents shared() {
+        return shared;
     }
 
     /** Where the agents of this process register. */

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * What all components of a master are started on.
@@ -48,13 +49,14 @@ record Foundation(
             ProcessContext process,
             ControlPlane.Config config,
             Home home,
+            UnaryOperator<ReplicatedLog> joined,
             BooleanSupplier schedules,
             Consumer<String> onFailure) {
         RaftLog raft = new RaftLog(config.membership()
                 .log(home)
                 .withTls(config.tls().map(ControlPlane.Tls::log))
                 .withCipher(LogKeyFile.of(config.logKeyFile(), home.resolve("")).open()));
-        ReplicatedLog log = new MeasuredLog(raft, process.metrics(), process.clock());
+        ReplicatedLog log = joined.apply(new MeasuredLog(raft, process.metrics(), process.clock()));
         ComponentContext shared = process.component("node");
         raft.keepFormatLevel(shared.loop());
         raft.announce(config.frontDoor());

@@ -2,6 +2,10 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.datastax.oss.driver.api.core.AllNodesFailedException;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.time.Clock;
@@ -13,14 +17,23 @@ import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Scheduled backups of volumes, from the schedule to the restore after every node was lost. */
 @SystemTest(defaultPorts = true)
 @Needs(Need.RESTIC)
-@LongTest(guards = {"volumes", "agent", "cassandra"})
+@LongTest(guards = {"volumes", "agent", "cassandra", "kafka"})
 class VolumeBackupsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String VOLUME =
@@ -200,5 +213,156 @@ class VolumeBackupsSystemTest {
         loseEverything(folder.resolve("first.backup"));
         cli("backup volume restore --lost --yes");
         awaitOutput("20190", "service", "cassandra", "shell", "--", "-e", "SELECT sum(a) FROM k.t");
+    }
+
+    @Test
+    void aDamagedBackupIsFoundSetAsideAndReplaced() throws IOException {
+        slipway = Slipway.up(folder.resolve("home"));
+        deploy("/db", "cmd: exec sleep 3600");
+        cli(
+                "app exec /db -- sh -c",
+                "head -c 999999 /dev/urandom >data/rows; cksum data/rows >sum; mkdir -m 500 data/closed");
+        String sum = cli("app exec /db -- cat sum");
+        Path store = folder.resolve("store");
+        cli(schedule(store.toString()) + " --keep 1 --keep-days 0 --read-back 3s");
+        awaitOutput("\"readBack\"", "backup", "volume", "status", "--json");
+        String rehearse = "backup rehearse --key-file " + folder.resolve("key") + " --work-dir "
+                + Files.createDirectory(folder.resolve("work"));
+        assertThat(cli(rehearse)).contains("1 app,").containsPattern("/db .* restored +1 .* 999,999");
+
+        Commands.run(
+                "sh",
+                "-ec",
+                "pack=$(ls -S $0/volumes/*/*/data/*/* | head -n 1); chmod u+w $pack; printf wrong | dd of=$pack bs=1 seek=999 conv=notrunc 2>&1",
+                store.toString());
+        slipway.awaitProblem("volume-backup-damaged:/db");
+        assertThat(cli("backup volume status")).containsPattern("/db .* none .* never .*damaged");
+        assertThat(slipway.cli("backup", "read-back").exitCode()).isEqualTo(1);
+        Slipway.Outcome failed = slipway.cli((rehearse + " --json").split(" "));
+        assertThat(failed.exitCode()).isEqualTo(1);
+        assertThat(failed.json().at("/restored/volumes/0/outcome").asText()).isEqualTo("failed");
+
+        cli("backup run");
+        cli("backup read-back");
+        cli("app exec /db -- rm data/rows");
+        assertThat(cli("backup volume restore /db --yes")).contains("from backup 2");
+        awaitIn("/db", "cksum data/rows", sum);
+
+        stop();
+        String files = "find " + store + " -printf '%p %C@\\n' | sort";
+        String before = Commands.run("sh", "-c", files);
+        assertThat(cli(rehearse + " --from " + store)).containsPattern("/db .* restored +2 ");
+        assertThat(Commands.run("sh", "-c", files))
+                .as("a rehearsal writes nothing")
+                .isEqualTo(before);
+        assertThat(folder.resolve("work")).isEmptyDirectory();
+    }
+
+    @Test
+    void aSingleKafkaReturnsFromABackupUnderWritesAndThenGrows() throws Exception {
+        slipway = Slipway.up(folder.resolve("home"));
+        cli("package install kafka --wait --set node.heap=128 --set node.mem=384 --set node.cpus=0.2");
+        cli("service kafka topic create orders --partitions 2");
+        cli("service kafka topic create scratch --partitions 1 --replicas 1");
+        cli("service kafka topic create before --partitions 1");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers()))) {
+            admin.alterConsumerGroupOffsets(
+                            "billing", Map.of(new TopicPartition("before", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+        }
+        long saved;
+        try (KafkaWriter writer = new KafkaWriter(brokers(), "orders")) {
+            writer.awaitProgress();
+            saved = cli("service kafka topic consume orders --json").lines().count();
+            assertThat(cli(schedule(folder.resolve("store").toString()))).contains("1 of 1 backed up");
+            writer.assertNothingWasLost(brokers());
+        }
+        cli("backup fetch --output " + folder.resolve("first.backup"));
+        loseEverything(folder.resolve("first.backup"));
+        cli("backup volume restore --lost --yes");
+        awaitOutput("\"offset\"", "service", "kafka", "topic", "consume", "orders", "--json");
+        assertThat(cli("service kafka topic consume orders --json").lines().count())
+                .isGreaterThanOrEqualTo(saved);
+
+        Slipway.Outcome grown =
+                slipway.cli(Duration.ofMinutes(15), "package", "update", "kafka", "--wait", "--set", "node.count=3");
+        assertThat(grown.exitCode()).as(grown.out() + grown.err()).isZero();
+        assertThat(cli("service kafka plan show update --wait"))
+                .contains("added replicas to __consumer_offsets, before, orders", "scratch (1)");
+        assertThat(cli("service kafka topic describe orders")).contains("3 replicas of each partition");
+        assertThat(cli("service kafka topic describe scratch")).contains("1 replicas of each partition");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers()))) {
+            ConfigResource orders = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+            assertThat(admin.describeConfigs(List.of(orders))
+                            .all()
+                            .get()
+                            .get(orders)
+                            .get("min.insync.replicas")
+                            .value())
+                    .isEqualTo("2");
+        }
+        try (KafkaWriter writer = new KafkaWriter(brokers(), "scratch")) {
+            writer.awaitProgress();
+        }
+        assertThat(slipway.json("/system/v1/backups/data").path("volumes").findValuesAsText("skipped"))
+                .containsExactly("true", "true", "true");
+        assertThat(slipway.cli("backup", "volume", "restore", "/kafka", "--instance", "0", "--yes")
+                        .err())
+                .contains("has 3 nodes");
+    }
+
+    private String brokers() {
+        return cli("service kafka endpoints broker").lines().collect(Collectors.joining());
+    }
+
+    @Test
+    void aSingleCassandraReturnsFromABackupUnderWrites() throws Exception {
+        slipway = Slipway.up(folder.resolve("home"));
+        cli("package install cassandra --wait --set node.cpus=0.2");
+        cli(
+                "service cassandra shell -- -e",
+                "CREATE KEYSPACE k WITH replication = {'class':'NetworkTopologyStrategy','datacenter1':1}; CREATE TABLE k.t (a int PRIMARY KEY);");
+        String[] address = cli("service cassandra endpoints cql").strip().split(":");
+        AtomicInteger written = new AtomicInteger();
+        AtomicBoolean ends = new AtomicBoolean();
+        int saved;
+        try (CqlSession session = CqlSession.builder()
+                .addContactPoint(new InetSocketAddress(address[0], Integer.parseInt(address[1])))
+                .withLocalDatacenter("datacenter1")
+                .build()) {
+            CompletableFuture<?> writer = CompletableFuture.runAsync(() -> {
+                while (!ends.get()) {
+                    try {
+                        session.execute(
+                                SimpleStatement.newInstance("INSERT INTO k.t (a) VALUES (" + written.get() + ")")
+                                        .setTimeout(Duration.ofMinutes(1)));
+                        written.incrementAndGet();
+                    } catch (QueryExecutionException | AllNodesFailedException paused) {
+                        // The same row is written again.
+                    }
+                }
+            });
+            Slipway.await("some rows", SOON, () -> written.get() > 2000 ? true : null);
+            saved = written.get();
+            try {
+                assertThat(cli(schedule(folder.resolve("store").toString()))).contains("1 of 1 backed up");
+            } finally {
+                ends.set(true);
+            }
+            writer.join();
+        }
+        assertThat(slipway.get("/system/events").body()).containsPattern("paused_ms\\W+[1-9]");
+        cli("backup fetch --output " + folder.resolve("first.backup"));
+        loseEverything(folder.resolve("first.backup"));
+        cli("backup volume restore --lost --yes");
+        awaitOutput(
+                String.valueOf(saved),
+                "service",
+                "cassandra",
+                "shell",
+                "--",
+                "-e",
+                "SELECT count(*) FROM k.t WHERE a < " + saved + " ALLOW FILTERING");
     }
 }

@@ -43,6 +43,8 @@ import picocli.CommandLine.Spec;
             BackupRunCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,
+            BackupReadBackCommand.class,
+            BackupRehearseCommand.class,
             BackupFetchCommand.class,
             VolumeBackupCommand.class
         })
@@ -64,7 +66,8 @@ public final class BackupCommand extends ApiCommand {
     protected void run() {
         if (file.toString().isEmpty()) {
             throw CommandException.usage(
-                    "name a FILE to write, or one of schedule, status, run, list, verify, fetch and volume");
+                    "name a FILE to write, or one of schedule, status, run, list, verify, read-back, rehearse,"
+                            + " fetch and volume");
         }
         if (Files.exists(file) && !force) {
             throw new CommandException(

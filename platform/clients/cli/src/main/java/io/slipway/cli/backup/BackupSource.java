@@ -1,5 +1,6 @@
 package io.slipway.cli.backup;
 
+import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.cli.command.CommandException;
@@ -28,6 +29,10 @@ final class BackupSource {
 
     boolean isGiven() {
         return !from.isEmpty();
+    }
+
+    Optional<BackupLocation> location() {
+        return isGiven() ? Optional.of(s3.location(from)) : Optional.empty();
     }
 
     List<StoredBackup> list(Supplier<SlipwayClient> cluster) {

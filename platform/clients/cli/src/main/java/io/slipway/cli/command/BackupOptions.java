@@ -46,6 +46,12 @@ public final class BackupOptions {
             description = "Also keep the last backup of each of N days. At first: 14.")
     private @Nullable Integer keepDays;
 
+    @Option(
+            names = "--read-back",
+            paramLabel = "DURATION",
+            description = "How often all backups are read back, such as 12h or 30d, or never. At first: 7d.")
+    private @Nullable String readBack;
+
     @Option(names = "--volumes", description = "Also back up all volumes, with restic on their nodes.")
     private boolean volumes;
 
@@ -117,6 +123,7 @@ public final class BackupOptions {
         Optional.ofNullable(zone).ifPresent(value -> fields.put("zone", Json.of(value)));
         Optional.ofNullable(keep).ifPresent(value -> fields.put("keep", Json.of(value)));
         Optional.ofNullable(keepDays).ifPresent(value -> fields.put("keepDays", Json.of(value)));
+        Optional.ofNullable(readBack).ifPresent(value -> fields.put("readBack", Json.of(value)));
         return fields;
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Shows the state of scheduled backups, for the command line and the installer. */
 public record BackupReport(Terminal terminal, boolean json) {
@@ -35,8 +36,7 @@ public record BackupReport(Terminal terminal, boolean json) {
             data = covered(backups);
         }
         show(status, data);
-        List<String> failures = data.stream()
-                .flatMap(all -> all.volumes().stream())
+        List<String> failures = volumes(data)
                 .filter(Backups.DataVolume::failed)
                 .map(one -> "\n  " + one.id() + ": " + one.note())
                 .toList();
@@ -44,6 +44,45 @@ public record BackupReport(Terminal terminal, boolean json) {
             throw new CommandException("the backup of " + Format.count(failures.size(), "volume")
                     + " has failed, and the leader will try again:" + String.join("", failures));
         }
+    }
+
+    /** Reads all backups back, waits for that, and shows the state. @throws CommandException unless all are intact */
+    public void readBack(Backups backups) {
+        long request = backups.readBack();
+        Json status = backups.status();
+        Optional<Backups.Data> data = covered(backups);
+        while (status.at("readBack", "served").number(0) < request
+                || volumes(data).anyMatch(Backups.DataVolume::readingBack)) {
+            if (status.get("schedule").isMissing()) {
+                throw new CommandException("the schedule was removed during the read-back");
+            }
+            Pause.unlessInterrupted(POLL_INTERVAL);
+            status = backups.status();
+            data = covered(backups);
+        }
+        show(status, data);
+        List<String> failures = Stream.concat(
+                        readBackFailures(status).map(why -> "cluster state: " + why),
+                        volumes(data)
+                                .filter(one -> one.unread()
+                                        && !one.skipped()
+                                        && one.state().equals("present"))
+                                .map(one -> one.title() + ": " + one.note()))
+                .toList();
+        if (!failures.isEmpty()) {
+            throw new CommandException("not all backups could be read back; check their storage, and replace damaged"
+                    + " ones with 'slipway backup run':\n  " + String.join("\n  ", failures));
+        }
+    }
+
+    private static Stream<Backups.DataVolume> volumes(Optional<Backups.Data> data) {
+        return data.stream().flatMap(all -> all.volumes().stream());
+    }
+
+    private static Stream<String> readBackFailures(Json status) {
+        return Stream.of("damage", "failure")
+                .map(field -> status.at("readBack", field).text(""))
+                .filter(why -> !why.isEmpty());
     }
 
     /** Returns the volumes if the schedule covers them, which that of an earlier release does not. */
@@ -83,7 +122,7 @@ public record BackupReport(Terminal terminal, boolean json) {
         if (volume.state().equals("lost")) {
             return "it was lost with its node";
         }
-        return volume.failed() || volume.skipped() ? volume.note() : "it waits for its first backup";
+        return volume.failed() || volume.skipped() || volume.unread() ? volume.note() : "it waits for its first backup";
     }
 
     /** Shows a status of the API. */
@@ -116,6 +155,7 @@ public record BackupReport(Terminal terminal, boolean json) {
                                 + Format.count(status.at("last", "bytes").number(0), "byte") + ", verified)")
                         .orElse("none"));
         line("Next", next(status));
+        schedule.get("readBack").text().ifPresent(period -> showReadBack(status, period));
         status.get("installer")
                 .text()
                 .ifPresent(files -> line(
@@ -124,6 +164,17 @@ public record BackupReport(Terminal terminal, boolean json) {
                                 ? "its files are included"
                                 : "its files are missing; run 'slipway install backup --key-file FILE'"));
         status.at("failure", "message").text().ifPresent(message -> line("Problem", message));
+    }
+
+    private void showReadBack(Json status, String period) {
+        line(
+                "Read back",
+                status.at("readBack", "time").text("not yet").replaceFirst("\\.\\d+", "")
+                        + (period.equals("never")
+                                ? "; schedule it with 'slipway backup schedule --read-back 7d'"
+                                : " (every " + period + ")"));
+        status.at("readBack", "damaged").texts().forEach(name -> line("Damaged", name));
+        readBackFailures(status).forEach(why -> line("Problem", why));
     }
 
     private static String next(Json status) {

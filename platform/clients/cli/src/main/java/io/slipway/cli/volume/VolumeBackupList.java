@@ -38,6 +38,15 @@ final class VolumeBackupList extends ApiCommand {
                     Format.since(one.time(), now()),
                     Format.number(one.bytes())));
             table.print(terminal());
+            List<String> damaged = all.stream()
+                    .filter(Snapshot::damaged)
+                    .map(one -> String.valueOf(one.number()))
+                    .toList();
+            if (!damaged.isEmpty()) {
+                terminal()
+                        .note("The repository of " + String.join(", ", damaged)
+                                + " has damage. A restore verifies all files, and changes nothing if one is affected.");
+            }
         }
     }
 }

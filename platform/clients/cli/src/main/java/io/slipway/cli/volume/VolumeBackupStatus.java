@@ -38,8 +38,18 @@ final class VolumeBackupStatus extends ApiCommand {
             terminal().json(data.json());
             return;
         }
-        Table table = new Table("DATA", "INSTANCE", "PATH", "STATE", "NODE", "LAST BACKUP", "BYTES", "NOTE");
-        table.row("cluster state", "-", "-", "present", "masters", age(data.clusterBackup()), "-", "");
+        Table table =
+                new Table("DATA", "INSTANCE", "PATH", "STATE", "NODE", "LAST BACKUP", "BYTES", "READ BACK", "NOTE");
+        table.row(
+                "cluster state",
+                "-",
+                "-",
+                "present",
+                "masters",
+                age(data.clusterBackup()),
+                "-",
+                readBack(data.clusterReadBack()),
+                "");
         for (DataVolume one : data.volumes()) {
             table.row(
                     one.state().equals("removed") ? one.origin() : one.name(),
@@ -49,6 +59,7 @@ final class VolumeBackupStatus extends ApiCommand {
                     one.host(),
                     age(one.last().map(Snapshot::time)),
                     one.last().map(last -> Format.number(last.bytes())).orElse("-"),
+                    readBack(one.readBack()),
                     one.pending() && one.note().isEmpty() ? "a backup is under way" : one.note());
         }
         table.print(terminal());
@@ -60,5 +71,9 @@ final class VolumeBackupStatus extends ApiCommand {
 
     private String age(Optional<String> time) {
         return time.map(taken -> Format.since(taken, now()) + " ago").orElse("none");
+    }
+
+    private String readBack(Optional<String> time) {
+        return time.isEmpty() ? "never" : age(time);
     }
 }

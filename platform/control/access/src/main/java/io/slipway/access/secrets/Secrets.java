@@ -88,6 +88,11 @@ public final class Secrets {
                 .toList();
     }
 
+    /** How many there are. */
+    public int count() {
+        return core.below("").size();
+    }
+
     /** Deletes the secrets at and below a path. Fails like {@link Shell#submit}. */
     public CompletableFuture<Boolean> removeWithin(String folder) {
         return shell.submit((state, now) -> new Decision<>(

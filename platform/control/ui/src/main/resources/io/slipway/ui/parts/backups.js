@@ -26,7 +26,7 @@ const Files = () => html`
     <//>
   <//>`;
 
-function Schedule({ status: { schedule, paused, running, runs, next, last, failure, installer } }) {
+function Schedule({ status: { schedule, paused, running, runs, next, last, failure, installer, readBack } }) {
   const run = !paused && html`
     <${Action} label="Back up now" confirm="Back up" kind="small" run=${() => send('POST', BACKUPS, {})} done="The backup has started.">
       <p>The leader writes a backup, verifies it, and deletes expired ones.</p>
@@ -41,6 +41,7 @@ function Schedule({ status: { schedule, paused, running, runs, next, last, failu
         ['Keeps', `The newest ${schedule.keep}, and one a day for ${count(schedule.keepDays, 'day')}`],
         ['Key', html`<code>${schedule.key}</code>`],
         ['Last verified', last ? html`<${Time} at=${last.time} />` : 'None'],
+        ['Read back', readBack?.time ? html`<${Time} at=${readBack.time} />` : 'Never'],
         ['Next', running ? 'Running now' : next && html`<${Time} at=${next} />`],
         ["Installer's files", installer === 'missing' ? html`Missing: run <code>slipway install backup</code>` : installer && 'Included'],
       ]} />
@@ -61,12 +62,13 @@ const DATA = [
   },
   { name: 'State', minor: true, cell: one => html`${one.state}<small>${one.host}</small>` },
   { name: 'Last good backup', cell: ({ last }) => (last ? html`<${Time} at=${last.time} />` : 'None') },
+  { name: 'Read back', minor: true, cell: ({ readBack }) => (readBack ? html`<${Time} at=${readBack} />` : 'Never') },
   { name: 'Size', minor: true, cell: ({ last }) => last?.bytes !== undefined && bytes(last.bytes) },
   { name: 'Note', cell: one => (one.note ? sentence(one.note) : one.pending && 'A backup is under way.') },
 ];
 
-const dataRows = ({ clusterBackup, volumes }) => [
-  { id: 'cluster', name: 'Cluster state', state: 'present', host: 'masters', last: clusterBackup && { time: clusterBackup } },
+const dataRows = ({ clusterBackup, clusterReadBack, volumes }) => [
+  { id: 'cluster', name: 'Cluster state', state: 'present', host: 'masters', readBack: clusterReadBack, last: clusterBackup && { time: clusterBackup } },
   ...volumes.map(one => ({ ...one, id: one.origin })),
 ];
 

@@ -52,9 +52,10 @@ public final class DataBackupsApi implements HttpHandler {
                     .about((request, path) -> List.of(app(request).toString()))
                     .query(APP, ORIGIN)
                     .returns(200, BackupCalls.Snapshots.class)
-                    .by((api, request, path) ->
-                            api.find(request).thenApply(found -> json(new BackupCalls.Snapshots(
- found.snapshots(), List.copyOf(found.damaged().keySet()))))),
+                    .by((api, request, path) -> api.find(request)
+                            .thenApply(found -> json(new BackupCalls.Snapshots(
+                                    found.snapshots(),
+                                    List.copyOf(found.damaged().keySet()))))),
             Route.of(
                             "revealVolumePassword",
                             "POST",

@@ -64,7 +64,8 @@ public final class VolumeBackups {
     private final Map<String, Delay> delays = new HashMap<>();
     private boolean planning;
 
-    private record Running(DataVolume volume, BackupCalls.Location location, boolean pauses, CompletableFuture<?> result) {}
+    private record Running(
+            DataVolume volume, BackupCalls.Location location, boolean pauses, CompletableFuture<?> result) {}
 
     /** The wait after a failure. It doubles, because each attempt may pause tasks. */
     private record Delay(long fromNanos, long nanos) {}
@@ -272,7 +273,8 @@ public final class VolumeBackups {
     }
 
     private List<List<BackupCalls.Repository>> repositories(ClusterBackups backups, String origin) {
-        return core.settings().repositories(backups.location(), origin, core.reading(origin).generation());
+        return core.settings()
+                .repositories(backups.location(), origin, core.reading(origin).generation());
     }
 
     /** Records the generations that began after the backup from which this cluster was restored. */
@@ -286,8 +288,8 @@ public final class VolumeBackups {
                         .toList())
                 .thenCompose(later -> later.snapshots().isEmpty()
                         ? CompletableFuture.completedFuture(true)
-                        : shell.<Boolean>submit((it, now) ->
-                                        write(List.of(it.reading(origin).in(next, later.repository().url()))))
+                        : shell.<Boolean>submit((it, now) -> write(List.of(it.reading(origin)
+                                        .in(next, later.repository().url()))))
                                 .thenCompose(done -> discover(origin)));
     }
 
@@ -317,7 +319,8 @@ public final class VolumeBackups {
         obsolete.forEach(one -> one.result().cancel(true));
         if (!planning
                 && now.isPresent()
-                && (core.beginsRound(now.get()) || core.histories().stream().anyMatch(one -> hasWork(one, now.get())))) {
+                && (core.beginsRound(now.get())
+                        || core.histories().stream().anyMatch(one -> hasWork(one, now.get())))) {
             planning = true;
             var unused = nodes().volumes()
                     .thenComposeAsync(this::plan, context.loop())
@@ -391,7 +394,11 @@ public final class VolumeBackups {
     private boolean isIn(ClusterBackups backups, DataVolume volume) {
         String written = core.reading(volume.origin()).repository();
         return volume.kind() == DataVolume.Kind.PRESENT
-                && (written.isEmpty() || written.equals(repositories(backups, volume.origin()).get(0).get(0).url()));
+                && (written.isEmpty()
+                        || written.equals(repositories(backups, volume.origin())
+                                .get(0)
+                                .get(0)
+                                .url()));
     }
 
     private boolean hasRoom(DataVolume volume, int share) {
@@ -402,9 +409,13 @@ public final class VolumeBackups {
     }
 
     private void start(ClusterBackups backups, DataVolume volume, long round) {
-        List<BackupCalls.Repository> all =
-                repositories(backups, volume.origin()).stream().flatMap(List::stream).toList();
-        long readBack = backups.readBacks().period().map(any -> core.reading(volume.origin()).number()).orElse(0L);
+        List<BackupCalls.Repository> all = repositories(backups, volume.origin()).stream()
+                .flatMap(List::stream)
+                .toList();
+        long readBack = backups.readBacks()
+                .period()
+                .map(any -> core.reading(volume.origin()).number())
+                .orElse(0L);
         BackupCalls.Take order = new BackupCalls.Take(
                 volume.framework(),
                 volume.id(),
@@ -424,7 +435,8 @@ public final class VolumeBackups {
     private void readBack(ClusterBackups backups, DataVolume volume, long number) {
         String origin = volume.origin();
         long request = backups.readBacks().requested();
-        BackupCalls.ReadBack order = new BackupCalls.ReadBack(repositories(backups, origin).get(0).get(0), number);
+        BackupCalls.ReadBack order =
+                new BackupCalls.ReadBack(repositories(backups, origin).get(0).get(0), number);
         track(
                 volume,
                 backups,
@@ -435,8 +447,8 @@ public final class VolumeBackups {
                             (it, now) -> write(List.of(it.reading(origin).after(request, number, finding, now))));
                 },
                 why -> {
-                    var unused =
-                            shell.submitNow((it, now) -> write(List.of(it.reading(origin).unread(request, why, now))));
+                    var unused = shell.submitNow(
+                            (it, now) -> write(List.of(it.reading(origin).unread(request, why, now))));
                 });
     }
 
@@ -465,10 +477,12 @@ public final class VolumeBackups {
 
     private void succeeded(DataVolume volume, long round, BackupCalls.Taken taken, String repository) {
         var unused = shell.submitNow((it, now) -> {
-            History history = it.history(volume.origin()).orElse(History.of(volume)).succeeded(round, taken, now);
+            History history =
+                    it.history(volume.origin()).orElse(History.of(volume)).succeeded(round, taken, now);
             Reading reading = it.reading(volume.origin());
             return write(
-                    shell.formatLevel() < READ_BACK_LEVEL || reading.repository().equals(repository)
+                    shell.formatLevel() < READ_BACK_LEVEL
+                                    || reading.repository().equals(repository)
                             ? List.of(history)
                             : List.of(history, reading.in(reading.generation(), repository)));
         });

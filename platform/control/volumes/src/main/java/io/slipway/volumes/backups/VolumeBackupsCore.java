@@ -45,8 +45,9 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     private record Saved(
             Settings settings,
             List<History> histories,
+
             @Since(level = 4, feature = "reading backups back") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-                    List<Reading> readings) {}
+            List<Reading> readings) {}
 
     Settings settings() {
         return settings;
@@ -66,7 +67,9 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
 
     /** Returns the last backup, unless its repository has damage. */
     Optional<BackupCalls.Snapshot> lastGood(String origin) {
-        return history(origin).flatMap(History::last).filter(any -> reading(origin).damage().isEmpty());
+        return history(origin)
+                .flatMap(History::last)
+                .filter(any -> reading(origin).damage().isEmpty());
     }
 
     /** Whether the last round has asked for a backup of it. */
@@ -75,7 +78,8 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     }
 
     boolean isReadBackRequested(History volume, ClusterBackups cluster) {
-        return isReadable(volume) && cluster.readBacks().requested() > reading(volume.origin()).request();
+        return isReadable(volume)
+                && cluster.readBacks().requested() > reading(volume.origin()).request();
     }
 
     boolean isReadBackDue(History volume, ClusterBackups cluster, Instant now) {
@@ -84,7 +88,8 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
                 || cluster.readBacks()
                         .period()
                         .filter(period -> isReadable(volume)
-                                && Periodic.isDue(period, last.tried(), !last.failure().isEmpty(), now))
+                                && Periodic.isDue(
+                                        period, last.tried(), !last.failure().isEmpty(), now))
                         .isPresent();
     }
 

@@ -29,7 +29,7 @@ final class BackupKind extends ObjectKind {
         if (!schedule.isObject()) {
             return Map.of();
         }
-        Json form = only(schedule, "to", "key", "cron", "keep", "keepDays", "s3Endpoint", "s3Region")
+        Json form = only(schedule, "to", "key", "cron", "keep", "keepDays", "readBack", "s3Endpoint", "s3Region")
                 .with("timezone", schedule.get("zone"))
                 .with("volumes", client.backups().data("/").volumesOn());
         return Map.of(ObjectType.SCHEDULE, hidden.present(ObjectType.BACKUPS.key(ObjectType.SCHEDULE), form));
@@ -50,6 +50,7 @@ final class BackupKind extends ObjectKind {
         Json form = only(file, "cron", "timezone", "keep", "keepDays", "volumes", "s3Endpoint")
                 .with("to", file.get("to").text("").replaceFirst("(?<=.)/+$", ""))
                 .with("s3Region", orPresent(object, present, "s3Region"))
+                .with("readBack", orPresent(object, present, "readBack"))
                 .with("key", key.map(Json::of).orElse(present.get("key")));
         return hidden.wanted(object, form);
     }
@@ -73,7 +74,7 @@ final class BackupKind extends ObjectKind {
         // The masters drop the key and the authority of S3 when the service changes.
         Step sent = step.changes("s3Endpoint") ? Step.between(step.object(), Json.MISSING, after) : step;
         client.backups()
-                .schedule(only(after, "to", "cron", "keep", "keepDays", "s3Endpoint", "s3Region")
+                .schedule(only(after, "to", "cron", "keep", "keepDays", "readBack", "s3Endpoint", "s3Region")
                         .with("zone", after.get("timezone"))
                         .with(
                                 "key",
