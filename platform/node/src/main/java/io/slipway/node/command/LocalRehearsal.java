@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 
@@ -47,7 +48,7 @@ public final class LocalRehearsal implements Rehearsal {
     public Result run(
             byte[] backup, Path keyFile, Optional<BackupLocation> from, Path work, Consumer<String> progress) {
         try (Closers closers = new Closers()) {
-            endBeforeTheProcess(closers);
+            AtomicBoolean ending = endBeforeTheProcess(closers);
             Path folder = Files.createTempDirectory(work.toAbsolutePath(), "slipway-rehearsal-");
             closers.onClose("the folder " + folder, () -> delete(folder));
             restore(Files.write(folder.resolve("backup"), backup), keyFile, folder.resolve("home"));
@@ -65,8 +66,11 @@ public final class LocalRehearsal implements Rehearsal {
             List<Volume> volumes = new ArrayList<>();
             for (DataListing.DataRow row :
                     master.volumeBackups().list(any -> true).join().volumes()) {
-                if (!row.state().equals("removed") && !Thread.currentThread().isInterrupted()) {
+                if (!row.state().equals("removed")) {
                     volumes.add(machine.rehearse(row, folder.resolve("volume"), progress));
+                }
+                if (ending.get()) {
+                    throw new BackupException("the rehearsal was interrupted");
                 }
             }
             return master.result(volumes);
@@ -77,18 +81,21 @@ public final class LocalRehearsal implements Rehearsal {
         }
     }
 
-    /** The folder has secrets and data, so Ctrl-C must not leave it behind. */
-    private static void endBeforeTheProcess(Closers closers) {
+    /** The folder has secrets and data, so Ctrl-C must not leave it behind. Returns whether that has come. */
+    private static AtomicBoolean endBeforeTheProcess(Closers closers) {
+        AtomicBoolean ending = new AtomicBoolean();
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         Thread worker = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             if (!ended.isDone()) {
+                ending.set(true);
                 worker.interrupt();
                 ended.completeOnTimeout(false, CLEAN_UP_SECONDS, TimeUnit.SECONDS)
                         .join();
             }
         }));
         closers.onClose("the end", () -> ended.complete(true));
+        return ending;
     }
 
     private static void restore(Path file, Path keyFile, Path home) {
