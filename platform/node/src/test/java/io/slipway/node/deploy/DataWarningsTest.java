@@ -34,7 +34,9 @@ class DataWarningsTest {
 
     private static String run(int exitCode, String line) {
         StringWriter said = new StringWriter();
-        assertThat(cluster.cli(PolicyCluster.ADMIN, "slipway " + line, said, said)).as(said::toString).isEqualTo(exitCode);
+        assertThat(cluster.cli(PolicyCluster.ADMIN, "slipway " + line, said, said))
+                .as(said::toString)
+                .isEqualTo(exitCode);
         return said.toString();
     }
 
@@ -44,9 +46,13 @@ class DataWarningsTest {
 
     @Test
     void aVolumeOfTheImageIsNamedByTheReleaseAndTheStatus() throws IOException {
-        assertThat(deploy(0, "{id: /unkept, cmd: run, instances: 2}", "")).containsOnlyOnce("warning: /unkept: what it writes to the VOLUME /db");
+        assertThat(deploy(0, "{id: /unkept, cmd: run, instances: 2}", ""))
+                .containsOnlyOnce("warning: /unkept: what it writes to the VOLUME /db");
         assertThat(run(0, "app status /unkept")).contains("what it writes to the VOLUME /db");
-        assertThat(deploy(0, "{id: /unkept-pod, containers: [{name: c, exec: {command: {shell: run}}, resources: {cpus: 1, mem: 32}}]}", ""))
+        assertThat(deploy(
+                        0,
+                        "{id: /unkept-pod, containers: [{name: c, exec: {command: {shell: run}}, resources: {cpus: 1, mem: 32}}]}",
+                        ""))
                 .contains("warning: /unkept-pod: what it writes to the VOLUME /db");
         assertThat(deploy(0, "{id: /kept, cmd: run}", "")).doesNotContain("VOLUME");
     }
@@ -58,8 +64,10 @@ class DataWarningsTest {
             deploy(0, "{id: /keyed/web, cmd: " + command + ", env: {KEY: {fromSecret: keyed/key}}}", "");
         }
         assertThat(run(0, "app rollback /keyed/web --dry-run")).doesNotContain("another value");
-        assertThat(run(0, "secret create keyed/key --generate --replace")).contains("Tasks of /keyed/web keep their value", "new connections fail");
-        assertThat(run(0, "app rollback /keyed/web --dry-run")).contains("slipway secret rollback keyed/key --to 1 --restart");
+        assertThat(run(0, "secret create keyed/key --generate --replace"))
+                .contains("Tasks of /keyed/web keep their value", "new connections fail");
+        assertThat(run(0, "app rollback /keyed/web --dry-run"))
+                .contains("slipway secret rollback keyed/key --to 1 --restart");
         assertThat(run(0, "group rollback /keyed --dry-run")).contains("keyed/key has got another value");
         run(0, "secret rollback keyed/key");
         assertThat(run(0, "app rollback /keyed/web")).doesNotContain("another value");
@@ -70,7 +78,8 @@ class DataWarningsTest {
         deploy(0, "{id: /migrated, cmd: one}", "");
         deploy(0, "{id: /migrated, cmd: two}", "");
         assertThat(run(0, "app rollback /migrated --dry-run")).doesNotContain("no rollback undoes");
-        assertThat(deploy(4, "{id: /migrated, cmd: three}", " --job migrate --timeout 1s")).contains("has run, and no rollback undoes it");
+        assertThat(deploy(4, "{id: /migrated, cmd: three}", " --job migrate --timeout 1s"))
+                .contains("has run, and no rollback undoes it");
         assertThat(run(0, "app rollback /migrated --dry-run")).contains("has run, and no rollback undoes it");
     }
 
@@ -82,17 +91,39 @@ class DataWarningsTest {
         Files.writeString(files.resolve("folder.yaml"), head.formatted("one"));
         run(0, "apply " + files);
         Files.writeString(files.resolve("folder.yaml"), head.formatted("two"));
-        Files.writeString(files.resolve("web.yaml"), "{id: /shop/web, cmd: run, cpus: 5000, env: {TOKEN: {fromSecret: shop/token}}}");
+        Files.writeString(
+                files.resolve("web.yaml"),
+                "{id: /shop/web, cmd: run, cpus: 5000, env: {TOKEN: {fromSecret: shop/token}}}");
 
-        assertThat(run(4, "apply " + files + " --timeout 1s")).contains("shop/token keeps its new value", "The earlier steps stay applied");
+        assertThat(run(4, "apply " + files + " --timeout 1s"))
+                .contains("shop/token keeps its new value", "The earlier steps stay applied");
     }
 
     @Test
     void aPlanSaysThatKafkaCannotGetALoginLater() throws IOException {
-        run(0, "package repo add own " + Checkout.path("universe-packages/packages").toUri());
+        run(
+                0,
+                "package repo add own "
+                        + Checkout.path("universe-packages/packages").toUri());
         Path files = Files.createDirectory(folder.resolve("data"));
-        Files.writeString(files.resolve("folder.yaml"), "folder: {name: data, path: /data}\npackages: {/data/kafka: {package: kafka}}\n");
+        Files.writeString(
+                files.resolve("folder.yaml"),
+                "folder: {name: data, path: /data}\npackages: {/data/kafka: {package: kafka}}\n");
 
         assertThat(run(6, "apply " + files + " --dry-run")).contains("No update can add a login");
+    }
+
+    @Test
+    void theTokenOfATeamThatTheFolderDoesNotDeclareComesBeforeItsApps() throws IOException {
+        run(0, "team create lab --account one");
+        Path files = Files.createDirectory(folder.resolve("lab"));
+        Files.writeString(
+                files.resolve("folder.yaml"),
+                "folder: {name: lab, path: /lab}\nsecrets: {lab/token: {tokenOf: 'ci:lab:one'}}\n");
+        Files.writeString(
+                files.resolve("web.yaml"),
+                "{id: /lab/web, cmd: run, instances: 0, env: {TOKEN: {fromSecret: lab/token}}}");
+
+        assertThat(run(0, "apply " + files)).contains("2 created");
     }
 }

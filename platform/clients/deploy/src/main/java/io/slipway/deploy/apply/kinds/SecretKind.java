@@ -157,7 +157,7 @@ final class SecretKind extends ObjectKind {
                 return false;
             }
             Json visible = uid.startsWith("ci:")
-                    ? client.teams().get(after(object).get(0)).json().get("accounts")
+                    ? client.teams().get(ownerOf(object)).json().get("accounts")
                     : Json.array(client.accounts().tokens(true));
             return visible.isArray() && texts(visible).noneMatch(id::equals);
         } catch (ClientException e) {
@@ -260,9 +260,17 @@ final class SecretKind extends ObjectKind {
 
     @Override
     public List<String> after(Declared object) {
-        return object.json().get("tokenOf").text().stream()
-                .map(uid -> uid.replaceFirst("^ci:([^:]*):.*", "$1"))
+        // Another name would be taken for the group with the apps that need this secret.
+        return Stream.of(ObjectType.TEAM, ObjectType.ACCOUNT)
+                .flatMap(cluster.source::of)
+                .map(Declared::id)
+                .filter(ownerOf(object)::equals)
                 .toList();
+    }
+
+    /** The team of the CI account whose token it holds, or else that account. */
+    private static String ownerOf(Declared object) {
+        return object.json().get("tokenOf").text("").replaceFirst("^ci:([^:]*):.*", "$1");
     }
 
     @Override
