@@ -13,6 +13,8 @@ import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.sso.SingleSignOn;
+import io.slipway.access.tokens.Claims;
+import io.slipway.access.tokens.ExpiringTokens;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.Directory;
@@ -23,13 +25,16 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -166,6 +171,15 @@ public final class Auth implements AutoCloseable {
     public UnitHealth health() {
         return UNIT.well(config.on() ? "logins are on" : "logins are off")
                 .withProblems(singleSignOn.map(SingleSignOn::problems).orElse(List.of()));
+    }
+
+    /** The same with the problems of tokens that expire, which the leader reports. */
+    public UnitHealth health(Map<String, Claims> inSecrets, Instant now) {
+        List<Problem> problems = new ArrayList<>(health().problems());
+        if (directory.isLeading()) {
+            problems.addAll(new ExpiringTokens(directory.accounts().tokens(), inSecrets).problems(now));
+        }
+        return health().withProblems(problems);
     }
 
     /** Whether users have to log in. */

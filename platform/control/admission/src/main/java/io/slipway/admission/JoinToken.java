@@ -1,6 +1,8 @@
 package io.slipway.admission;
 
 import io.slipway.runtime.format.Since;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.pem.Expiry;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -70,5 +72,25 @@ public record JoinToken(
     @Override
     public String toString() {
         return "join token " + id;
+    }
+
+    /** That a scaling group which has used it will soon be refused. One for a few hours is meant to end. */
+    Optional<Problem> problem(Instant now) {
+        Expiry expiry = Expiry.ofToken(made, expires);
+        if (reuse.isEmpty()
+                || !state(now).equals(VALID)
+                || use.isEmpty()
+                || expiry.notice().toHours() < 24) {
+            return Optional.empty();
+        }
+        return expiry.problem(
+                        "token-expiring",
+                        now,
+                        "join-token-" + id,
+                        "the reusable join token " + id,
+                        "; give new machines a file with a new one, and then run 'slipway node token revoke " + id
+                                + "'",
+                        "slipway install cloud-init")
+                .map(problem -> problem.criticalIf(false));
     }
 }

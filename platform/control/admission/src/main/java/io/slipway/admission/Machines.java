@@ -25,6 +25,7 @@ public final class Machines {
     private Absences absences = new Absences();
     private int leadership;
     private volatile List<Problem> problems = List.of();
+    private volatile List<Problem> expiring = List.of();
 
     /** It removes nothing before {@link #watch}. */
     public Machines(ComponentContext context, Admission admission, Census.Source cluster) {
@@ -47,14 +48,20 @@ public final class Machines {
         return cluster;
     }
 
-    /** The machines that are kept although they are away. */
+    /** The machines that are kept although they are away, and their tokens that expire. */
     public List<Problem> problems() {
-        return problems;
+        return Stream.concat(problems.stream(), expiring.stream()).toList();
     }
 
     /** Rounds are counted instead of time, so that a pause of this process brings no machine closer to its end. */
     private void later() {
         EventLoop.Timer unused = loop.schedule(ROUND, () -> {
+            var unusedTokens = admission
+                    .list()
+                    .exceptionally(notLeading -> List.of())
+                    .thenAccept(tokens -> expiring = tokens.stream()
+                            .flatMap(token -> token.problem(loop.clock().now()).stream())
+                            .toList());
             var unusedRound = round().whenComplete((done, failure) -> {
                 if (failure != null) {
                     problems = List.of();

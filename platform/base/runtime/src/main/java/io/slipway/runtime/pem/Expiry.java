@@ -9,12 +9,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * When a certificate ends, and from when on that is a problem. It is critical in the last quarter of the notice.
+ * When a certificate or a token ends, and from when on that is a problem. It is critical in the last quarter of the
+ * notice.
  *
  * @param notice how long before the end the problem starts
  */
 public record Expiry(Instant end, Duration notice) {
-    private static final Duration NOTICE = Duration.ofDays(28);
+    private static final Duration NOTICE = Duration.ofDays(30);
 
     /** Of a certificate that a person has to replace. */
     public static Expiry of(X509Certificate certificate) {
@@ -29,6 +30,17 @@ public record Expiry(Instant end, Duration notice) {
         return new Expiry(end, quarter.compareTo(NOTICE) < 0 ? quarter : NOTICE);
     }
 
+    /** Of a token. A short one is a problem in the last third of its life. */
+    public static Expiry ofToken(Instant issued, Instant end) {
+        Duration third = Duration.between(issued, end).dividedBy(3);
+        return new Expiry(end, third.compareTo(NOTICE) < 0 ? third : NOTICE);
+    }
+
+    /** When the problem starts. */
+    public Instant start() {
+        return end.minus(notice);
+    }
+
     /**
      * The problem, if it has begun.
      *
@@ -36,10 +48,15 @@ public record Expiry(Instant end, Duration notice) {
      * @param more continues the sentence
      */
     public Optional<Problem> problem(Instant now, String subject, String what, String more, String next) {
+        return problem("certificate", now, subject, what, more, next);
+    }
+
+    /** The same with another kind. */
+    public Optional<Problem> problem(String kind, Instant now, String subject, String what, String more, String next) {
         String cause = what + (now.isBefore(end) ? " expires on " : " expired on ") + end + more;
-        return now.isBefore(end.minus(notice))
+        return now.isBefore(start())
                 ? Optional.empty()
-                : Optional.of(Problem.warning("certificate", subject, cause, next)
+                : Optional.of(Problem.warning(kind, subject, cause, next)
                         .criticalIf(!now.isBefore(end.minus(notice.dividedBy(4)))));
     }
 

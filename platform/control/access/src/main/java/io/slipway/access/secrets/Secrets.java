@@ -1,5 +1,7 @@
 package io.slipway.access.secrets;
 
+import io.slipway.access.tokens.Claims;
+import io.slipway.access.tokens.Tokens;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.RetryResponses;
 import io.slipway.http.paths.Component;
@@ -13,8 +15,10 @@ import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.metrics.Meter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -171,5 +175,14 @@ public final class Secrets {
         public void following() {
             leads = false;
         }
+    }
+
+    /** The tokens among the values, by their paths; none on a follower. */
+    public Map<String, Claims> tokens() {
+        Map<String, Claims> tokens = new TreeMap<>();
+        for (String path : leads ? core.below("") : List.<String>of()) {
+            core.find(path).flatMap(Tokens::claimed).ifPresent(claims -> tokens.put(path, claims));
+        }
+        return tokens;
     }
 }

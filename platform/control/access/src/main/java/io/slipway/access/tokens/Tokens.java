@@ -30,6 +30,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -240,6 +241,31 @@ public final class Tokens {
             return (RSAPublicKey) KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(bytes));
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("no RSA key", e);
+        }
+    }
+
+    /**
+     * The claims of any signed JWT that expires, also of another issuer, without verification. What it lacks is empty,
+     * and its time of issue 1970.
+     */
+    public static Optional<Claims> claimed(String text) {
+        if (!text.startsWith("eyJ") || text.length() > TEXT_MAX) {
+            return Optional.empty();
+        }
+        try {
+            JWTClaimsSet set = SignedJWT.parse(text.strip()).getJWTClaimsSet();
+            String uid = Objects.requireNonNullElse(set.getStringClaim(UID), "");
+            return Optional.ofNullable(set.getExpirationTime())
+                    .map(end -> new Claims(
+                            uid,
+                            Objects.requireNonNullElse(set.getJWTID(), ""),
+                            set.getIssueTime() == null
+                                    ? Instant.EPOCH
+                                    : set.getIssueTime().toInstant(),
+                            end.toInstant(),
+                            ""));
+        } catch (ParseException | RuntimeException e) {
+            return Optional.empty(); // a secret may be any text
         }
     }
 }
