@@ -98,6 +98,11 @@ class WebInstallerBrowserTest {
         browser.picture("1-file");
         page.click("#tab-form");
         page.click("#accept");
+        page.fill("#first-domain", "https://example.com");
+        page.fill("#first-backups", "/var/backups/slipway");
+        page.click("#save");
+        browser.awaitText("#problems", "the domain is 'https://example.com'");
+        page.fill("#first-domain", "example.com");
         browser.picture("1-hosts");
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
         browser.picture("1-hosts-dark");
@@ -106,7 +111,15 @@ class WebInstallerBrowserTest {
         browser.awaitText("h1", "Host checks");
         assertThat(folder.resolve("cluster.yaml"))
                 .content()
-                .contains("cluster-name: plant", "  - " + MASTER, "  - " + AGENT, "ssh-user: admin", "# http-proxy:");
+                .contains(
+                        "cluster-name: plant",
+                        "  - " + MASTER,
+                        "  - " + AGENT,
+                        "ssh-user: admin",
+                        "# http-proxy:",
+                        "\nfolder: cluster");
+        assertThat(folder.resolve("cluster/folder.yaml")).content().contains("*.example.com", "/var/backups/slipway");
+        browser.awaitText("#advice", "backup.key to a safe place");
         page.waitForCondition(() -> !work.calls().isEmpty());
         assertThat(work.calls()).containsExactly(List.of("install", "preflight", "--accept-new-host-keys"));
     }

@@ -48,8 +48,9 @@ final class EncryptCommand extends HostsCommand {
             }
             terminal().line(Encrypting.describe(status));
             if (!left.isEmpty()) {
-                terminal().line("These earlier copies were not changed. Those from before the first encryption have"
-                        + " secrets in plain text; delete them when you have a newer backup:");
+                terminal()
+                        .line("These earlier copies were not changed. Those from before the first encryption have"
+                                + " secrets in plain text; delete them when you have a newer backup:");
                 left.forEach(copy -> terminal().line("  " + copy));
             }
             terminal().line("Earlier files of 'slipway backup FILE' stay as they are.");

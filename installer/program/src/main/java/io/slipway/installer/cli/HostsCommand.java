@@ -203,6 +203,9 @@ abstract class HostsCommand extends PhaseCommand {
         Duration time = Duration.ofNanos(context().clock().nanoTime() - before);
         context().listener().result("deploy", Summaries.json(session, release, summary, time));
         Summaries.print(terminal(), json(), session, release, summary, time);
+        if (!json() && !logsIn(session)) {
+            session.credentials().ifPresent(own -> Summaries.printLogin(terminal(), session, own));
+        }
         if (summary.failures().isEmpty()) {
             session.completeDeployment();
             session.network().apply();
@@ -215,6 +218,11 @@ abstract class HostsCommand extends PhaseCommand {
                     + " failed. Fix the cause, then run the command again. The logs are in "
                     + session.state().path().resolve("logs"));
         }
+    }
+
+    /** Whether a later phase logs the user in, or says how to. */
+    boolean logsIn(Session session) {
+        return false;
     }
 
     /** The password for the first user; empty to generate one. */

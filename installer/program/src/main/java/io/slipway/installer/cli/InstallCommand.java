@@ -1,6 +1,9 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.installer.inventory.Inventory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -36,14 +39,14 @@ import picocli.CommandLine.Option;
         },
         description = {
             "Installs a cluster on machines that are reached by SSH.",
-            "Without a subcommand: validate, preflight, deploy, postflight. If it was interrupted, run it"
-                    + " again to continue."
+            "Without a subcommand: validate, preflight, deploy, postflight. If cluster.yaml names a folder, it"
+                    + " then applies that and logs you in. If it was interrupted, run it again to continue."
         },
         footer = {
             "%nHosts and settings are in cluster.yaml (docs/reference/cluster-yaml.md).",
             "%nExit codes: 0 done, 1 failed, 2 usage or configuration error.",
             "%nExamples:",
-            "  slipway install init          write a cluster.yaml to fill in",
+            "  slipway install init          answer some questions, for cluster.yaml and a first folder",
             "  slipway install               check the hosts, install the cluster, check that it works",
             "  slipway install --local       install a cluster on this machine only",
             "  slipway install --web         install step by step in a browser",
@@ -76,13 +79,22 @@ final class InstallCommand extends HostsCommand {
             description = "With --web: exit after this many minutes without activity. Default: ${DEFAULT-VALUE}.")
     private int idleMinutes;
 
+    private Optional<String> password = Optional.empty();
+    private Optional<Path> folder = Optional.empty();
+
     InstallCommand(InstallerContext context) {
         super(context);
     }
 
     @Override
     Optional<String> adminPassword() {
-        return admin.password(context().prompts());
+        password = admin.password(context().prompts());
+        return password;
+    }
+
+    @Override
+    boolean logsIn(Session session) {
+        return folder.isPresent();
     }
 
     @Override
@@ -91,11 +103,31 @@ final class InstallCommand extends HostsCommand {
             page();
             return;
         }
-        try (Session session = session()) {
+        ClusterFile file = clusterFile();
+        file.reading().inventory().ifPresent(inventory -> folder = findFolder(file, inventory));
+        try (Session session = session(file)) {
             preflight(session);
             deploy(session, session.releases().expected());
             postflight(session);
+            folder.ifPresent(path -> new Setup(context(), session, path).run(password, json()));
         }
+    }
+
+    /** A colleague who has taken over may lack it, and it is in no backup. */
+    private Optional<Path> findFolder(ClusterFile file, Inventory inventory) {
+        Optional<Path> named =
+                inventory.folder().map(name -> file.file(name, context().home()));
+        if (named.isPresent() && !Files.isDirectory(named.get())) {
+            if (Session.masters(file.state(inventory, context().clock())).isEmpty()) {
+                throw CommandException.usage("folder: there is no folder " + named.get()
+                        + "; correct or remove that key of " + path() + ". Nothing was changed.");
+            }
+            terminal()
+                    .note("warning: " + named.get() + " is missing, and is not applied. Get it from git, or run"
+                            + " 'slipway export " + named.get() + "'.");
+            return Optional.empty();
+        }
+        return named;
     }
 
     private void page() {

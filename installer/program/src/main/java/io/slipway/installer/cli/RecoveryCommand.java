@@ -101,7 +101,8 @@ abstract class RecoveryCommand extends HostsCommand {
         }
         if (from.isEmpty()) {
             Path file = context().folder().resolve(backupName);
-            GivenKey given = GivenKey.of(Optional.ofNullable(keyFile).map(context().folder()::resolve), file);
+            GivenKey given =
+                    GivenKey.of(Optional.ofNullable(keyFile).map(context().folder()::resolve), file);
             return new Chosen(backupName, BackupFile.open(file, given.backup()), 0, given.log());
         }
         BackupKey key = key().orElseThrow(

@@ -45,11 +45,11 @@ final class Summaries {
         table.print(terminal);
         String door = door(session);
         terminal.line("Release " + release.id().id() + ", " + Format.seconds(time) + ". Front door: " + door);
-        session.credentials().ifPresent(own -> login(terminal, session, own, String.join(",", doors(session))));
     }
 
     /** Shows how to log in, without the password. */
-    private static void login(Terminal terminal, Session session, Credentials own, String door) {
+    static void printLogin(Terminal terminal, Session session, Credentials own) {
+        String door = String.join(",", doors(session));
         FirstUser user = session.firstUser();
         terminal.line(
                 "  slipway cluster add " + session.inventory().clusterName() + " " + door + " --ca " + own.root());
@@ -96,7 +96,8 @@ final class Summaries {
         return doors(session).stream().findFirst().orElse("");
     }
 
-    private static List<String> doors(Session session) {
+    /** The URLs of the masters. */
+    static List<String> doors(Session session) {
         return session.inventory().masters().stream()
                 .map(master -> (session.secured() ? "https://" : "http://") + master.address() + ":"
                         + session.inventory().ports().frontDoor())

@@ -41,6 +41,11 @@ public final class FirstUser {
         return state.read(PASSWORD).map(text -> state.path().resolve(PASSWORD));
     }
 
+    /** The content of the {@link #passwordFile}. */
+    public Optional<String> password() {
+        return state.read(PASSWORD);
+    }
+
     /**
      * Creates the user, unless this was done before.
      *

@@ -3,9 +3,10 @@ package io.slipway.installer.inventory;
 import io.slipway.runtime.text.Cidr;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Validates host names and addresses. */
-final class Addresses {
+public final class Addresses {
     private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final Pattern NAME = Pattern.compile("(?=.{1,253}$)" + LABEL + "(\\." + LABEL + ")*");
     private static final Pattern NUMBERS = Pattern.compile("[0-9]+(\\.[0-9-]+)+");
@@ -50,5 +51,19 @@ final class Addresses {
     /** Whether this is an IPv6 address. */
     static boolean isIpv6(String text) {
         return IPV6.matcher(text).matches();
+    }
+
+    /** Whether it is an IPv4 address outside the ranges for private networks, loopback, links and tests. */
+    public static boolean isPublic(String text) {
+        return Cidr.isAddress(text)
+                && Stream.of(
+                                "10.0.0.0/8",
+                                "100.64.0.0/10",
+                                "127.0.0.0/8",
+                                "169.254.0.0/16",
+                                "172.16.0.0/12",
+                                "192.168.0.0/16",
+                                "198.18.0.0/15")
+                        .noneMatch(range -> Cidr.of(range).contains(text));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Creates the text of a new {@code cluster.yaml}. Pure. */
@@ -14,6 +15,14 @@ public final class ClusterYamlTemplate {
             List<String> publicAgents,
             String sshUser,
             String sshKey) {
+        /** The same with the masters as agents, if only public agents or none are named. */
+        public Answers withAgents() {
+            List<String> inside = masters.stream()
+                    .filter(host -> !publicAgents.contains(host))
+                    .toList();
+            return new Answers(clusterName, masters, agents.isEmpty() ? inside : agents, publicAgents, sshUser, sshKey);
+        }
+
         /** Examples, which have to be replaced. */
         public static Answers examples() {
             return new Answers(
@@ -50,6 +59,10 @@ public final class ClusterYamlTemplate {
                 answers.sshKey().isEmpty() ? "# ssh-key: ~/.ssh/id_ed25519\n" : "ssh-key: " + answers.sshKey() + "\n");
         text.append("# ssh-port: 22\n");
         text.append("# ssh-jump-host: admin@bastion.example\n\n");
+        text.append("# Docker on the agents, the cluster's names on all hosts, and HAProxy for edge:\n");
+        text.append("# docker: true\n# dns: true\n# haproxy: true\n\n");
+        text.append("# What `slipway install` applies at its end, such as edge, teams, backups and receivers:\n");
+        text.append("# folder: cluster\n\n");
         text.append("# A new cluster gets a container network and closed teams (docs/cluster/network-setup.md):\n");
         text.append("# network-range: 10.200.0.0/14\n");
         text.append("# network-wireguard: true\n\n");
@@ -62,8 +75,21 @@ public final class ClusterYamlTemplate {
         text.append("# tls-key: front-door.key\n\n");
         text.append("# More settings of the daemons (docs/reference/configuration.md):\n");
         text.append("# master-settings: {ping-interval: 10s}\n");
-        text.append("# agent-settings: {cap-cpu: true}\n");
+        text.append("agent-settings:\n");
+        text.append("  enforce-disk: true # stops a task that exceeds its disk\n");
         return text.toString();
+    }
+
+    /** The text of a file with all that the first folder needs. What the file sets already stays. */
+    public static String withFolder(String text, String folder) {
+        String changed = text;
+        for (Key key : List.of(Key.DOCKER, Key.DNS, Key.HAPROXY, Key.FOLDER)) {
+            if (!Yaml.parse(changed, new ArrayList<>()).fields().containsKey(key.text())) {
+                changed = YamlText.replaced(changed, key, " " + (key == Key.FOLDER ? YamlText.word(folder) : "true"))
+                        .replaceFirst("(?m)^# " + key.text() + ": .*\n", "");
+            }
+        }
+        return changed;
     }
 
     private static void list(StringBuilder text, String comment, String key, List<String> hosts) {

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * @param docker the engine to install on the agents; empty for none
  * @param buildah whether to install it on the agents
  * @param dockerRegistry the same for the program that the package {@code registry} runs
+ * @param haproxy whether to install it on the {@link #edgeHosts}
+ * @param folder the local folder to apply after the installation
  * @param sealLogKey whether masters keep the keys of the log encrypted by systemd
  */
 public record Inventory(
@@ -50,6 +52,8 @@ public record Inventory(
         Optional<Docker> docker,
         boolean buildah,
         boolean dockerRegistry,
+        boolean haproxy,
+        Optional<String> folder,
         Optional<Names> names,
         NetworkSettings network,
         boolean sealLogKey) {
@@ -100,6 +104,13 @@ public record Inventory(
         return hosts.stream().filter(HostSpec::runsTasks).toList();
     }
 
+    /** The public agents; without any, all agents. */
+    public List<HostSpec> edgeHosts() {
+        List<HostSpec> outside =
+                hosts.stream().filter(host -> host.is(Role.PUBLIC_AGENT)).toList();
+        return outside.isEmpty() ? agents() : outside;
+    }
+
     /** The same with the script from {@link #ipDetectFile}. */
     public Inventory withIpDetect(String program) {
         return with(Optional.of(program), names);
@@ -140,6 +151,8 @@ public record Inventory(
                 docker,
                 buildah,
                 dockerRegistry,
+                haproxy,
+                folder,
                 users,
                 network,
                 sealLogKey);

@@ -141,6 +141,8 @@ public final class InventoryReader {
                 docker(),
                 flag(Key.BUILDAH).orElse(false),
                 flag(Key.DOCKER_REGISTRY).orElse(false),
+                flag(Key.HAPROXY).orElse(false),
+                text(Key.FOLDER, "the name of a folder", text -> !text.isBlank()),
                 flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
                 network(),
                 flag(Key.SEAL_LOG_KEY).orElse(false));
@@ -278,6 +280,10 @@ public final class InventoryReader {
     private Map<String, String> agentSettings() {
         Map<String, String> settings = new TreeMap<>(translated);
         settings.putAll(settings(Key.AGENT_SETTINGS, io.slipway.settings.Role.AGENT));
+        if (settings.getOrDefault("log-syslog", "").startsWith("udp:")) {
+            notes.add(new Problem(
+                    line(Key.AGENT_SETTINGS), "log-syslog: UDP loses lines, and nothing can report that; use tcp://"));
+        }
         return settings;
     }
 

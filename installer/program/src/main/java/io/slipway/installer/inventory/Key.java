@@ -150,6 +150,20 @@ public enum Key {
             "`false`",
             "Whether to install this package of Debian and Ubuntu on the agents, with its service off, for a registry"
                     + " with rights by team. `uninstall` leaves it."),
+    HAPROXY(
+            "haproxy",
+            "",
+            "true or false",
+            "`false`",
+            "Whether to install HAProxy for edge, with its service off: on the public agents, or without any on all"
+                    + " agents. `uninstall` leaves it."),
+    FOLDER(
+            "folder",
+            "",
+            "a folder",
+            "none",
+            "The [folder](../ci/apply.md) that `slipway install` applies at its end. It then takes the first backup,"
+                    + " tests the receivers of alerts, and logs you in."),
     DNS(
             "dns",
             "",

@@ -115,6 +115,8 @@ public record JoinOrder(
                 hosts.docker(),
                 hosts.buildah(),
                 false, // a registry needs a machine that stays
+                false,
+                Optional.empty(),
                 hosts.names(),
                 usual.network(),
                 false);

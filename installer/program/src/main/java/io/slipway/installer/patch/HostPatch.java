@@ -173,7 +173,10 @@ final class HostPatch {
         cluster.tell(
                 host,
                 client -> client.nodes()
-                        .drain(agent.id(), new Nodes.Drain(Optional.empty(), end, OptionalInt.empty(), false), order.finishLimit()));
+                        .drain(
+                                agent.id(),
+                                new Nodes.Drain(Optional.empty(), end, OptionalInt.empty(), false),
+                                order.finishLimit()));
         long begin = setting.clock().nanoTime();
         Set<String> stopped = new TreeSet<>();
         try {

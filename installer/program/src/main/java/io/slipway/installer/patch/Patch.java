@@ -1,9 +1,9 @@
 package io.slipway.installer.patch;
 
+import io.slipway.client.Node;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
-import io.slipway.client.Node;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.RolloutException;

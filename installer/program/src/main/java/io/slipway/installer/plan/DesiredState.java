@@ -67,10 +67,13 @@ public final class DesiredState {
         if (node.spec().runsTasks()) {
             inventory.docker().map(this::engine).ifPresent(items::add);
             if (inventory.buildah()) {
-                items.add(new Item.Buildah());
+                items.add(Item.Program.BUILDAH);
             }
             if (inventory.dockerRegistry()) {
-                items.add(new Item.DockerRegistry());
+                items.add(Item.Program.REGISTRY);
+            }
+            if (inventory.haproxy() && inventory.edgeHosts().contains(node.spec())) {
+                items.add(Item.Program.HAPROXY);
             }
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
@@ -114,9 +117,11 @@ public final class DesiredState {
         items.add(new Item.Folder(Layout.LIB + "/" + role, owner, role.equals("agent") ? "711" : "700"));
         secrets.tls().ifPresent(tls -> certificates(items, tls, role, owner, settings, node));
         if (role.equals("master") && sealsLogKey()) {
-            inputs.add(new Item.SealedFile(Layout.SEALED_LOG_KEY, secrets.logKeys().text()));
+            inputs.add(
+                    new Item.SealedFile(Layout.SEALED_LOG_KEY, secrets.logKeys().text()));
         } else if (role.equals("master") && !secrets.logKeys().isEmpty()) { // it reads new keys without a restart
-            items.add(new Item.TextFile(Layout.LOG_KEY, owner, "600", secrets.logKeys().text(), true, false));
+            items.add(new Item.TextFile(
+                    Layout.LOG_KEY, owner, "600", secrets.logKeys().text(), true, false));
             settings.put("log-key-file", Layout.LOG_KEY);
         }
         inputs.add(new Item.TextFile(Layout.settings(role), owner, "600", conf(settings), true, true));
@@ -142,7 +147,7 @@ public final class DesiredState {
         if (role.equals("agent")) { // it looks for an engine when it starts
             inventory.docker().map(this::engine).ifPresent(all::add);
             if (inventory.buildah()) {
-                all.add(new Item.Buildah());
+                all.add(Item.Program.BUILDAH);
             }
         }
         all.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));

@@ -297,16 +297,21 @@ public sealed interface Item {
         }
     }
 
-    /** Buildah, with a runtime for the steps of its builds. */
-    record Buildah() implements Item {
+    /**
+     * A program from the packages of the host's system, without a service that its package would start.
+     *
+     * @param steps what the names of its shell functions end with
+     */
+    record Program(String name, String steps) implements Item {
+        /** With a runtime for the steps of its builds. */
+        public static final Program BUILDAH = new Program("buildah", "buildah");
+
+        public static final Program REGISTRY = new Program("docker-registry", "registry");
+        public static final Program HAPROXY = new Program("haproxy", "haproxy");
+
         @Override
         public Kind kind() {
             return Kind.ENGINE;
-        }
-
-        @Override
-        public String name() {
-            return "buildah";
         }
 
         @Override
@@ -316,40 +321,12 @@ public sealed interface Item {
 
         @Override
         public String look() {
-            return "look_buildah";
+            return "look_" + steps;
         }
 
         @Override
         public String make() {
-            return "make_buildah " + Layout.PROXY;
-        }
-    }
-
-    /** The program of Distribution, without the service that its package would start. */
-    record DockerRegistry() implements Item {
-        @Override
-        public Kind kind() {
-            return Kind.ENGINE;
-        }
-
-        @Override
-        public String name() {
-            return "docker-registry";
-        }
-
-        @Override
-        public String fingerprint() {
-            return "installed";
-        }
-
-        @Override
-        public String look() {
-            return "look_registry";
-        }
-
-        @Override
-        public String make() {
-            return "make_registry " + Layout.PROXY;
+            return "make_" + steps + " " + Layout.PROXY;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.installer.preflight;
 
+import io.slipway.installer.inventory.Addresses;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Ports;
@@ -8,11 +9,13 @@ import io.slipway.installer.plan.Firewall;
 import io.slipway.runtime.jdk.JavaAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The checks of a single host. Pure. */
 final class Checks {
@@ -47,7 +50,7 @@ final class Checks {
             HostSpec host, Facts facts, Inventory inventory, String cluster, Optional<BundledJava> bundledJava) {
         Checks checks = new Checks(host, facts, inventory, cluster, bundledJava);
         checks.system();
-        checks.findings.addAll(ProgramChecks.of(host, facts));
+        checks.findings.addAll(ProgramChecks.of(inventory, host, facts));
         checks.java();
         checks.modes();
         checks.size();
@@ -344,6 +347,7 @@ final class Checks {
                             ? new Firewall(inventory, host, List.of()).advice()
                             : "stop it: systemctl disable --now " + unit);
         }
+        exposure();
         for (String folder : facts.all("leftover")) {
             add(Severity.WARNING, "software", folder + " exists", "no DC/OS", "uninstall DC/OS first");
         }
@@ -405,5 +409,20 @@ final class Checks {
     private static int major(String version) {
         String digits = version.replaceAll("[^0-9].*", "");
         return digits.isEmpty() ? 0 : Integer.parseInt(digits);
+    }
+
+    /** A firewall in front of the host cannot be seen from here, so this is only a warning. */
+    private void exposure() {
+        Stream.of(facts.one("addresses").orElse("").split(" "))
+                .filter(Addresses::isPublic)
+                .findFirst()
+                .filter(any -> Collections.disjoint(facts.all("unit"), Set.of("firewalld", "ufw")))
+                .ifPresent(address -> add(
+                        Severity.WARNING,
+                        "firewall",
+                        "none, and the public address " + address,
+                        "one that keeps the internet from the ports of tasks",
+                        "unless one is in front of the host, switch ufw or firewalld on, and run the script of"
+                                + " 'slipway install firewall " + host.address() + " --network CIDR'"));
     }
 }

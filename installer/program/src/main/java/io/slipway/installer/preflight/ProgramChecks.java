@@ -1,6 +1,7 @@
 package io.slipway.installer.preflight;
 
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
 import java.util.List;
 import java.util.function.Function;
@@ -8,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Checks the programs that single features start. A cluster runs without them, so none is an error. Pure. */
-record ProgramChecks(HostSpec host, Facts facts) {
+record ProgramChecks(Inventory inventory, HostSpec host, Facts facts) {
     /** A program, with its packages for the two families of systems. */
     private record Program(String name, String apt, String dnf) {
         Program(String name, String both) {
@@ -43,7 +44,10 @@ record ProgramChecks(HostSpec host, Facts facts) {
                     new Program("script", "bsdutils", "/usr/bin/script"),
                     new Program("stty", "coreutils")),
             feature("volumes", AGENTS, new Program("du", "coreutils"), new Program("chown", "coreutils")),
-            feature("edge", checks -> checks.host.is(Role.PUBLIC_AGENT), new Program("haproxy", "haproxy")),
+            feature(
+                    "edge",
+                    checks -> checks.host.is(Role.PUBLIC_AGENT) && !checks.inventory.haproxy(),
+                    new Program("haproxy", "haproxy")),
             feature(
                     "postgresql",
                     AGENTS.and(checks -> checks.has("patroni")),
@@ -67,8 +71,8 @@ record ProgramChecks(HostSpec host, Facts facts) {
                 " ");
     }
 
-    static List<Finding> of(HostSpec host, Facts facts) {
-        ProgramChecks checks = new ProgramChecks(host, facts);
+    static List<Finding> of(Inventory inventory, HostSpec host, Facts facts) {
+        ProgramChecks checks = new ProgramChecks(inventory, host, facts);
         return FEATURES.stream()
                 .filter(feature -> host.runsTasks() || feature.wanted().test(checks))
                 .map(checks::finding)

@@ -32,11 +32,17 @@ final class MasterLogKeys {
      * take it from them.
      */
     LogKeyring of(List<Node> nodes) {
-        List<HostSpec> masters = nodes.stream().map(Node::spec).filter(HostSpec::isMaster).filter(asked::add).toList();
-        setting.fleet().onAll(masters, (spec, host) -> work.steps(host).logKeys()).forEach((spec, outcome) -> {
-            outcome.failure().ifPresent(failure -> work.fail(spec, failure));
-            outcome.value().ifPresent(text -> text.lines().forEach(line -> adopt(line, spec)));
-        });
+        List<HostSpec> masters = nodes.stream()
+                .map(Node::spec)
+                .filter(HostSpec::isMaster)
+                .filter(asked::add)
+                .toList();
+        setting.fleet()
+                .onAll(masters, (spec, host) -> work.steps(host).logKeys())
+                .forEach((spec, outcome) -> {
+                    outcome.failure().ifPresent(failure -> work.fail(spec, failure));
+                    outcome.value().ifPresent(text -> text.lines().forEach(line -> adopt(line, spec)));
+                });
         if (saved.read().isEmpty() && setting.state().read(StateFolder.MASTERS).isEmpty() && isSupported()) {
             saved.addUnused(Optional.empty());
         }
@@ -47,7 +53,8 @@ final class MasterLogKeys {
         try {
             saved.adopt(LogKeyring.parse(line, master.address()));
         } catch (BackupException e) {
-            setting.progress().accept("warning: the key file of the log on " + master.address() + " has a damaged line");
+            setting.progress()
+                    .accept("warning: the key file of the log on " + master.address() + " has a damaged line");
         }
     }
 

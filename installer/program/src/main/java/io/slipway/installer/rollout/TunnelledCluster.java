@@ -36,7 +36,7 @@ public final class TunnelledCluster implements Cluster {
     private final Map<String, Door> doors = new ConcurrentHashMap<>();
 
     /** @param place the local end of the tunnel; it changes if the connection was lost */
-    private record Door(String place, SlipwayClient client) {}
+    private record Door(String place, HttpTransport transport, SlipwayClient client) {}
 
     /**
      * @param port of the front doors
@@ -68,12 +68,23 @@ public final class TunnelledCluster implements Cluster {
         if (known != null && known.place().equals(place)) {
             return known.client();
         }
-        SlipwayClient client = client(credentials
+        HttpTransport transport = credentials
                 .get()
                 .map(own -> secure(place, own))
-                .orElseGet(() -> new NetworkTransport(URI.create("http://" + place), CONNECT, answer)));
-        doors.put(master.address(), new Door(place, client));
+                .orElseGet(() -> new NetworkTransport(URI.create("http://" + place), CONNECT, answer));
+        SlipwayClient client = client(transport);
+        doors.put(master.address(), new Door(place, transport, client));
         return client;
+    }
+
+    /** The connection behind a client that {@link #at} has returned, with its login. */
+    public HttpTransport transport(SlipwayClient client) {
+        return doors.values().stream()
+                .filter(door -> door.client().equals(client))
+                .findFirst()
+                .orElseThrow(
+                        () -> new RolloutException("the connection to the masters was lost; run the command again"))
+                .transport();
     }
 
     private HttpTransport secure(String place, Credentials own) {

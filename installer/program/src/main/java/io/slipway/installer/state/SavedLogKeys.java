@@ -11,7 +11,8 @@ public record SavedLogKeys(StateFolder state) {
 
     /** None if the cluster was never meant to be encrypted. */
     public LogKeyring read() {
-        return LogKeyring.parse(state.read(FILE).orElse(""), state.path().resolve(FILE).toString());
+        return LogKeyring.parse(
+                state.read(FILE).orElse(""), state.path().resolve(FILE).toString());
     }
 
     /** Adds a new key, unless the newest is not {@code inUse} yet, as after an interrupted run. */

@@ -84,6 +84,10 @@ public final class StateFolder implements AutoCloseable {
         for (Path one : new Path[] {folder.resolveSibling("."), folder, logs}) {
             Files.setPosixFilePermissions(one.normalize(), PosixFilePermissions.fromString("rwx------"));
         }
+        // People keep cluster.yaml in git, and this folder lies beside it.
+        if (!Files.exists(folder.resolveSibling(".gitignore"))) {
+            WholeFile.replacePrivate(folder.resolveSibling(".gitignore"), "*\n");
+        }
     }
 
     private static void owner(Path file) throws IOException {

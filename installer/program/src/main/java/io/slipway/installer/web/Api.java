@@ -5,10 +5,14 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.RoutedHandler;
 import io.slipway.http.Router;
+import io.slipway.installer.inventory.ClusterYamlTemplate;
 import io.slipway.installer.inventory.Form;
+import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.InventoryReader;
 import io.slipway.installer.inventory.Problem;
 import io.slipway.installer.inventory.Role;
+import io.slipway.installer.setup.FirstFolder;
+import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.text.TextException;
 import java.io.IOException;
@@ -19,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The JSON API of the page. All requests except the exchange of the token need a browser that was admitted. */
 final class Api {
@@ -61,7 +68,7 @@ final class Api {
 
     Router on(Router router) {
         return router.on("POST", "/api/session", sameOrigin(this::session))
-                .on("GET", "/api/file", reading(request -> fileResponse(file.read())))
+                .on("GET", "/api/file", reading(request -> fileResponse(file.read(), List.of())))
                 .on("GET", "/api/state", reading(this::state))
                 .on("GET", "/api/log", reading(this::log))
                 .on("POST", "/api/look", sameOrigin(authenticated(this::look)))
@@ -96,7 +103,7 @@ final class Api {
     private static HttpResponse handle(Function<HttpRequest, HttpResponse> handler, HttpRequest request) {
         try {
             return handler.apply(request);
-        } catch (TextException e) {
+        } catch (TextException | StateException e) {
             return HttpResponse.message(422, String.valueOf(e.getMessage()));
         }
     }
@@ -150,8 +157,9 @@ final class Api {
     // ---- the file
     // ----------------------------------------------------------------------------------------------------
 
-    private HttpResponse fileResponse(ClusterYamlFile.Content content) {
+    private HttpResponse fileResponse(ClusterYamlFile.Content content, List<String> advice) {
         return json(reading(content.text())
+                .with("advice", Json.texts(advice))
                 .with("path", file.file().toString())
                 .with("fixed", file.isFixed())
                 .with("acceptNewHostKeys", setting.defaults().acceptNewHostKeys())
@@ -164,6 +172,7 @@ final class Api {
     private Json reading(String text) {
         InventoryReader.Reading reading = InventoryReader.read(text);
         Json json = Json.object()
+                .with("folder", reading.inventory().flatMap(Inventory::folder).orElse(""))
                 .with("problems", problems(work.problems(reading)))
                 .with("notes", problems(reading.notes()));
         return Form.of(text).map(form -> json.with("form", formJson(form))).orElse(json);
@@ -224,12 +233,43 @@ final class Api {
         if (controller.busy()) {
             return busy();
         }
-        if (!file.write(body.get("text").text(""), body.get("version").text(""))) {
+        String given = body.get("text").text("");
+        Optional<FirstFolder> first = firstFolder(body.get("folder"));
+        Path folder = file.file().resolveSibling(FirstFolder.nameFor(file.file()));
+        String text = first.isEmpty() ? given : ClusterYamlTemplate.withFolder(given, FirstFolder.nameFor(file.file()));
+        Optional<Inventory> inventory = InventoryReader.read(text).inventory();
+        List<String> problems = first.map(one -> inventory
+                        .map(hosts -> one.problems(hosts, folder))
+                        .orElse(List.of("the first folder needs a cluster.yaml without errors")))
+                .orElse(List.of());
+        if (!problems.isEmpty()) {
+            return HttpResponse.message(422, String.join(". ", problems));
+        }
+        if (!file.write(text, body.get("version").text(""))) {
             return HttpResponse.message(
                     409, file.file() + " was changed by someone else; reload the page to see the current version");
         }
         progress.forget();
-        return fileResponse(file.read());
+        return fileResponse(
+                file.read(),
+                first.map(one -> one.write(inventory.orElseThrow(), folder)).orElse(List.of()));
+    }
+
+    private static Optional<FirstFolder> firstFolder(Json answers) {
+        Function<String, String> text = name -> answers.get(name).text("").strip();
+        Map<String, String> s3 = Stream.of("s3Endpoint", "s3Credentials")
+                .filter(name -> !text.apply(name).isEmpty())
+                .collect(Collectors.toMap(name -> name, text));
+        return Optional.of(answers)
+                .filter(Json::isObject)
+                .map(any -> new FirstFolder(
+                        text.apply("domain"),
+                        text.apply("team"),
+                        text.apply("backups"),
+                        s3,
+                        text.apply("alerts"),
+                        "",
+                        text.apply("heartbeat")));
     }
 
     // ---- runs

@@ -23,7 +23,7 @@ enum Operation {
 
     /** The phases of the operation. */
     List<String> phases() {
-        return this == INSTALL ? List.of("preflight", "deploy", "postflight") : List.of(text());
+        return this == INSTALL ? List.of("preflight", "deploy", "postflight", "setup") : List.of(text());
     }
 
     /** The name in the API. */

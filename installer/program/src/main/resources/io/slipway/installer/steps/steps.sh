@@ -252,6 +252,22 @@ make_registry() ( # PROXY_FILE: the package would start a registry of its own, a
   exit 1
 )
 
+has_haproxy() { command -v haproxy >/dev/null 2>&1 || [ -x "$R/usr/sbin/haproxy" ]; }
+look_haproxy() { if has_haproxy; then echo installed; else echo absent; fi; }
+make_haproxy() ( # PROXY_FILE: edge runs the program itself
+  if [ -f "$R$1" ]; then set -a; . "$R$1"; set +a; fi
+  has_haproxy && exit 0
+  if command -v apt-get >/dev/null 2>&1; then
+    systemctl mask haproxy.service && apt-get -q update &&
+      DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 --no-remove install haproxy
+  elif manager=$(command -v dnf || command -v yum); then
+    "$manager" -y install haproxy
+  fi </dev/null
+  has_haproxy && exit 0
+  echo "cannot install haproxy from the packages of this system; install it yourself, or remove 'haproxy: true'" >&2
+  exit 1
+)
+
 # The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
 resolv=$R/etc/resolv.conf
 resolv_before=$R/etc/resolv.conf.before-slipway

@@ -216,11 +216,23 @@ async function choose(fresh) {
   }
 }
 
+/** The answers for the first folder; undefined if the file has one, or the user wants none. */
+function firstFolder() {
+  if ($("first").hidden || !$("first-on").checked) return undefined;
+  return Object.fromEntries([...$("first-fields").querySelectorAll("input")].map(one => [one.id.slice("first-".length), one.value]));
+}
+
+const adviceList = () => file.advice?.length
+  ? banner("wait", el("strong", { textContent: "What is left to you" }), el("ul", {}, file.advice.map(text => el("li", { textContent: text }))))
+  : null;
+
 async function save() {
   if (!file.fixed) {
     if (!await look() || file.problems.length) { $("problems").scrollIntoView({ block: "nearest" }); return; }
     try {
-      took(await ask("POST", "/api/file", { text: file.text, version: file.version }));
+      took(await ask("POST", "/api/file", { text: file.text, version: file.version, folder: firstFolder() }));
+      fillForm(file.form);
+      $("text").value = file.text;
     } catch (e) { showProblems(e.message); return; }
     results = {};
   }
@@ -387,6 +399,8 @@ function renderStep(button, name) {
 }
 
 function renderHosts() {
+  $("first").hidden = file.fixed || Boolean(file.folder);
+  $("first-fields").hidden = !$("first-on").checked;
   $("hosts-lead").textContent = file.fixed
     ? "Only this machine, as master and agent. It is only reachable on its loopback address."
     : (file.there ? "" : "A new file: ") + file.path + ". Comments and keys that are not in the form are kept.";
@@ -443,6 +457,7 @@ function renderFindings(place, findings, caption, well) {
 function renderChecks() {
   const found = results.preflight;
   const bad = found ? errors(found.findings) : 0;
+  show($("advice"), adviceList());
   show($("checks-status"),
     running("preflight") ? status("Checking " + count(hostsOf().length, "host")) : null,
     found ? null : refusal("preflight"),
@@ -488,6 +503,7 @@ function planOf(host) {
 
 function phaseList() {
   const order = [["preflight", "Check the hosts"], ["deploy", "Deploy"], ["postflight", "Check the cluster"]];
+  if (file.folder) order.push(["setup", "Apply the folder"]);
   const mine = state.run.order === "install";
   const at = order.findIndex(([name]) => name === state.phase);
   return order.map(([name, text], index) => {
@@ -507,7 +523,7 @@ function renderInstall() {
   show($("phases"), ...phaseList());
   const checks = results.preflight ? errors(results.preflight.findings) : 0;
   show($("install-status"),
-    running("install") ? status({ preflight: "Checking the hosts", deploy: "Deploying", postflight: "Checking the cluster" }[state.phase] || "Starting") : null,
+    running("install") ? status({ preflight: "Checking the hosts", deploy: "Deploying", postflight: "Checking the cluster", setup: "Applying the folder" }[state.phase] || "Starting") : null,
     refusal("install"),
     refusal("install") && checks ? banner("wait", "The failed checks are listed under “Checks”.") : null,
     refusal("install") && results.postflight ? findingsTable(results.postflight.findings.filter(one => one.severity !== "ok"), "Results of the cluster check") : null);
@@ -551,7 +567,7 @@ function renderSummary() {
   const well = check && bad === 0 && failed.length === 0;
   show($("summary-banner"),
     running("postflight") ? status("Checking the cluster") : null,
-    refusal("postflight"),
+    refusal("postflight"), state.phase === "setup" ? refusal("install") : null,
     well ? el("div", { className: "banner ok big" }, el("strong", { textContent: "The cluster is running." }),
       el("p", {}, "Front door: ", el("a", { href: deploy.url, target: "_blank", rel: "noopener", textContent: deploy.url })))
     : failed.length ? banner("bad", "The deployment failed on " + count(failed.length, "host") + ".")
@@ -569,14 +585,19 @@ function renderSummary() {
     if (!$("summary-checks-box")) $("summary-checks").replaceChildren(el("h2", { textContent: "Cluster check" }), el("div", { id: "summary-checks-box" }));
     renderFindings($("summary-checks-box"), check.findings, "Results of the cluster check", "All checks passed.");
   }
-  const login = deploy.ca
+  const setup = results.setup;
+  const gaps = setup ? setup.gaps.filter(gap => !gap.accepted) : [];
+  const login = setup?.loggedInTo ? "slipway deploy -f FILE" : deploy.ca
     ? "slipway cluster add " + (file.form ? file.form.clusterName : "slipway") + " " + deploy.urls.join(",") +
       " --ca " + deploy.ca
       + "\nslipway auth login --user " + deploy.adminUser + "\nslipway status"
     : "slipway status --url " + deploy.url;
   show($("summary-next"), el("h2", { textContent: "Next steps" }),
     el("p", { className: "soft", textContent: "Run these commands in a terminal. More: docs/cluster/install.md." }),
-    el("pre", { textContent: login }),
+    el("pre", { textContent: login }), adviceList(),
+    gaps.length ? table([["Gap for production"], ["Cause"], ["What closes it"]], gaps.map(gap => el("tr", {},
+      el("th", { scope: "row", textContent: gap.id }), el("td", { className: "found", textContent: gap.cause }),
+      el("td", { className: "found", textContent: gap.next }))), "What the cluster lacks for production") : null,
     deploy.adminPasswordFile ? el("p", {}, "The password of " + deploy.adminUser + " is in ", el("code", { textContent: deploy.adminPasswordFile }), ". Change it after the first login.") : null,
     deploy.ca ? el("p", { className: "soft", textContent: "Browsers warn until you import the cluster’s CA certificate: " + deploy.ca }) : null);
   $("summary-again").hidden = busy();
@@ -610,6 +631,7 @@ function wire() {
     const other = tab === "form" ? "file" : "form";
     choose(other).then(() => $("tab-" + other).focus());
   });
+  $("first-on").addEventListener("change", render);
   $("save").addEventListener("click", save);
   $("checks-again").addEventListener("click", () => run("preflight"));
   $("checks-next").addEventListener("click", () => { go("plan"); run("plan"); });
@@ -640,6 +662,7 @@ async function begin() {
   $("steps").hidden = false;
   fillForm(file.form);
   $("text").value = file.text;
+  $("first-on").checked = !file.there;
   $("accept").checked = file.acceptNewHostKeys;
   $("sudo").checked = file.askSudoPassword;
   if (!file.form) await choose("file");

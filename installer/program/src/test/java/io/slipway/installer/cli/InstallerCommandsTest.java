@@ -6,6 +6,8 @@ import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.InstallerFiles;
 import io.slipway.cli.terminal.Terminal;
+import io.slipway.installer.inventory.Inventory;
+import io.slipway.installer.setup.PrivateFiles;
 import io.slipway.installer.ssh.Prompts;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
@@ -255,5 +257,103 @@ class InstallerCommandsTest {
         assertThat(err.toString())
                 .containsSubsequence("key", "damaged", "has the installer's files", "this folder belongs to other");
         assertThat(folder.resolve(".slipway-install")).doesNotExist();
+    }
+
+    private int init(String options) {
+        return run(("install init " + options).split(" "));
+    }
+
+    @Test
+    void aScriptThatNamesOnlyHostsGetsNoFolderAndNoPackages() {
+        assertThat(init("--master 10.0.0.1")).isZero();
+        Inventory inventory = ClusterFile.read(folder.resolve("cluster.yaml"))
+                .reading()
+                .inventory()
+                .orElseThrow();
+        assertThat(List.of(inventory.docker(), inventory.names(), inventory.folder()))
+                .containsOnly(Optional.empty());
+        assertThat(inventory.agents()).isEmpty();
+        assertThat(folder.resolve("cluster")).doesNotExist();
+    }
+
+    @Test
+    void writesAFolderForThreeHostsAndKeepsItsSecretsOutOfGit() throws IOException {
+        Files.writeString(folder.resolve("hook.txt"), "\uFEFFhttps://hooks.slack.com/services/marker\r\n");
+        Path key = Files.writeString(folder.resolve("s3.txt"), "access:marker\n");
+        assertThat(init(
+                        "--master 10.0.0.1 --master 10.0.0.2 --master 10.0.0.3 --domain *.Example.com. --team shop --alerts-to hook.txt"
+                                + " --backups-to s3://backups/prod --s3-endpoint https://s3.test --s3-credentials-file "
+                                + key))
+                .as(err.toString())
+                .isZero();
+
+        Inventory inventory = ClusterFile.read(folder.resolve("cluster.yaml"))
+                .reading()
+                .inventory()
+                .orElseThrow();
+        assertThat(inventory.edgeHosts()).hasSize(3).isEqualTo(inventory.masters());
+        assertThat(inventory.docker().isPresent() && inventory.dns() && inventory.haproxy())
+                .isTrue();
+        assertThat(inventory.folder()).contains("cluster");
+        assertThat(folder.resolve("cluster/folder.yaml"))
+                .content()
+                .contains(
+                        "[\"example.com\", \"*.example.com\"]",
+                        "public: false",
+                        "count: 3",
+                        "type: slack",
+                        "volumes: true")
+                .doesNotContain("marker", "heartbeat");
+        assertThat(new PrivateFiles(folder.resolve("cluster")).secrets())
+                .isEqualTo(
+                        Map.of("alerts/ops", "https://hooks.slack.com/services/marker", "backups/s3", "access:marker"));
+        assertThat(folder.resolve("cluster/.private/.gitignore")).hasContent("*");
+        assertThat(Files.getPosixFilePermissions(folder.resolve("cluster/.private")))
+                .allMatch(one -> one.name().startsWith("OWNER"));
+        assertThat(out.toString())
+                .contains("*.example.com at 10.0.0.1, 10.0.0.2, 10.0.0.3", "backup.key to a safe place");
+    }
+
+    @Test
+    void wrongAnswersForTheFolderWriteNothingAndShowNoSecret() {
+        assertThat(
+                        init(
+                                "--master 10.0.0.1 --domain https://example.com --team Shop --backups-to /mnt/b --alerts-to hooks.test/marker"))
+                .isEqualTo(2);
+        assertThat(err.toString())
+                .contains("the domain is", "the team is 'Shop'", "below /var/backups", "the URL for alerts")
+                .doesNotContain("marker");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void asksForTheFolderOnATerminal() {
+        Map<String, String> typed =
+                Map.of("Masters", "10.0.0.1", "Public agents", "10.0.0.2", "Place for", "/var/backups/slipway");
+        InstallerContext context = new InstallerContext(
+                new Terminal(new PrintWriter(out), new PrintWriter(err)),
+                Map.of(),
+                folder,
+                Clock.system(),
+                question -> Optional.of(question.contains("heartbeat") ? "https://ping.test/1" : ""),
+                (question, otherwise) -> typed.keySet().stream()
+                        .filter(question::startsWith)
+                        .findFirst()
+                        .map(typed::get)
+                        .or(() -> Optional.of(otherwise)));
+        assertThat(InstallerCommands.run(context, "install", "init"))
+                .as(err.toString())
+                .isZero();
+        assertThat(folder.resolve("cluster/folder.yaml"))
+                .content()
+                .contains("\"apps\"", "public: true", "count: 1", "type: heartbeat");
+        assertThat(out.toString()).contains("Mount one network file system at /var/backups/slipway");
+    }
+
+    @Test
+    void aNewClusterIsRefusedWithoutItsFolderBeforeAnyHostIsAsked() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), "masters: [127.0.0.1]\nssh-port: 1\nfolder: gone\n");
+        assertThat(run("install")).isEqualTo(2);
+        assertThat(err.toString()).contains("there is no folder " + folder.resolve("gone"));
     }
 }

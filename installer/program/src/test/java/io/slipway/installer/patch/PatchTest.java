@@ -169,7 +169,9 @@ class PatchTest {
     void aRunFinishesBeforeTheDatabaseStopsAndOutsideTheWaitLimit() throws IOException {
         postflight = false;
         looksAtRun = 3;
-        assertThat(impatient("mend", INVENTORY.agents().subList(0, 1))).extracting(Patch.HostResult::status).containsExactly(Patch.Status.PATCHED);
+        assertThat(impatient("mend", INVENTORY.agents().subList(0, 1)))
+                .extracting(Patch.HostResult::status)
+                .containsExactly(Patch.Status.PATCHED);
         assertThat(happened()).startsWith("drain a1, run ends, kill [db.0], run a1");
         assertThat(progress).contains("a1  waiting for its builds and jobs: run 7 of job report has run for 3 min");
     }
@@ -178,7 +180,10 @@ class PatchTest {
     void servicesAreAskedAgainAfterARunHasFinished() throws IOException {
         looksAtRun = 2;
         neededAfterRun = List.of("node 1 is down");
-        assertThat(impatient("mend", INVENTORY.agents().subList(0, 1)).get(0).notes()).singleElement().asString().contains("/db: node 1 is down");
+        assertThat(impatient("mend", INVENTORY.agents().subList(0, 1)).get(0).notes())
+                .singleElement()
+                .asString()
+                .contains("/db: node 1 is down");
         assertThat(happened()).isEqualTo("drain a1, run ends, reactivate a1");
     }
 

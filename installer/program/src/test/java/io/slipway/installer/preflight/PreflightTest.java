@@ -402,6 +402,16 @@ class PreflightTest {
     }
 
     @Test
+    void warnsOfAPublicAddressWithoutAFirewall() {
+        machine(1).facts += "addresses=10.0.0.1 172.17.0.1 fd00::1\n";
+        machine(2).facts += "addresses=10.0.0.2 203.0.113.7\n";
+        assertThat(check(2).findings())
+                .filteredOn(one -> one.severity() == Severity.WARNING)
+                .extracting(one -> one.host() + " " + one.found())
+                .containsExactly("10.0.0.2 none, and the public address 203.0.113.7");
+    }
+
+    @Test
     void warnsOfMissingProgramsWhereTheirFeatureIsWanted() {
         machine(1).facts += "lacks=conntrack\n";
         machine(2).facts += "package-manager=apt-get\nlacks=conntrack\nlacks=haproxy\nlacks=patroni\nlacks=etcd\n";

@@ -44,7 +44,8 @@ class LogEncryptingTest {
             cat "${SLIPWAY_LOG_KEY_FILE:-$root/etc/slipway/log.key}" >"$home/log/keys"
             """;
 
-    private final ScriptedMaster master = new ScriptedMaster().with("a1", "slaves").members("m-m1");
+    private final ScriptedMaster master =
+            new ScriptedMaster().with("a1", "slaves").members("m-m1");
     private FolderCluster cluster;
     private ReleaseArchive release;
     private SavedLogKeys saved;
@@ -76,7 +77,8 @@ class LogEncryptingTest {
     }
 
     private MasterReplacement.Setting setting(String yaml) {
-        return new MasterReplacement.Setting(cluster.fleet, FolderCluster.inventory(yaml), cluster.state, master, Clock.system(), line -> {});
+        return new MasterReplacement.Setting(
+                cluster.fleet, FolderCluster.inventory(yaml), cluster.state, master, Clock.system(), line -> {});
     }
 
     private void deliver(String yaml, boolean rotate) {
@@ -85,7 +87,9 @@ class LogEncryptingTest {
 
     private void haveSystemd(int version) throws IOException {
         Path real = m1.known().resolveSibling("tools/systemctl");
-        m1.replaceTool("systemctl", "[ \"$1\" != --version ] || { echo 'systemd " + version + " (x)'; exit; }\n" + Files.readString(real));
+        m1.replaceTool(
+                "systemctl",
+                "[ \"$1\" != --version ] || { echo 'systemd " + version + " (x)'; exit; }\n" + Files.readString(real));
         m1.replaceTool("systemd-creds", "if [ $1 = encrypt ]; then base64 >\"$4\"; else base64 -d \"$3\"; fi");
     }
 
@@ -151,7 +155,8 @@ class LogEncryptingTest {
         deploy(ONE);
         List<String> starts = cluster.starts();
         haveSystemd(249);
-        assertThatThrownBy(() -> deploy(SEALED)).hasMessageContainingAll("needs systemd 250", "has systemd 249", "no daemon was changed");
+        assertThatThrownBy(() -> deploy(SEALED))
+                .hasMessageContainingAll("needs systemd 250", "has systemd 249", "no daemon was changed");
         assertThat(cluster.starts()).isEqualTo(starts);
         assertThat(m1.read(KEY)).isEqualTo(saved.read().text());
 
@@ -161,9 +166,13 @@ class LogEncryptingTest {
         assertThat(m1.root().resolve(KEY.substring(1))).doesNotExist();
         assertThat(m1.read("/etc/slipway/master.conf")).doesNotContain("log-key-file");
         assertThat(m1.read("/etc/systemd/system/slipway-master.service"))
-                .contains("[Service]", "LoadCredentialEncrypted=log-key:" + KEY + ".sealed\n", "SLIPWAY_LOG_KEY_FILE=/run/credentials/slipway-master.service/log-key\n");
+                .contains(
+                        "[Service]",
+                        "LoadCredentialEncrypted=log-key:" + KEY + ".sealed\n",
+                        "SLIPWAY_LOG_KEY_FILE=/run/credentials/slipway-master.service/log-key\n");
         Rollout again = rollout(SEALED);
-        assertThat(again.plan(again.nodes(setting(SEALED).inventory().hosts())).values()).allMatch(List::isEmpty);
+        assertThat(again.plan(again.nodes(setting(SEALED).inventory().hosts())).values())
+                .allMatch(List::isEmpty);
         master.logKey = saved.read().newest().orElseThrow();
         deliver(SEALED, true);
         assertThat(cluster.starts()).as("systemd reads the key at the start").hasSize(starts.size() + 2);
@@ -176,25 +185,46 @@ class LogEncryptingTest {
         cluster.state.write(StateFolder.MASTERS, "m1");
         saved.addUnused(Optional.empty());
 
-        new MasterRestore(setting(yaml), rollout(yaml), new MasterRestore.Order(new byte[1], Set.of("m1"), true, false, List.of(), 0, new RestoredSchedule("", Map.of())))
+        new MasterRestore(
+                        setting(yaml),
+                        rollout(yaml),
+                        new MasterRestore.Order(
+                                new byte[1],
+                                Set.of("m1"),
+                                true,
+                                false,
+                                List.of(),
+                                0,
+                                new RestoredSchedule("", Map.of())))
                 .run(() -> {});
 
-        assertThat(m1.read("/var/lib/slipway/master/log/keys")).isEqualTo(saved.read().text());
+        assertThat(m1.read("/var/lib/slipway/master/log/keys"))
+                .isEqualTo(saved.read().text());
         assertThat(m1.read("/var/lib/slipway/master/log/format")).startsWith("/run/");
         assertThat(m1.root().resolve("run/slipway-restore")).doesNotExist();
     }
 
     /** The layout of a plain backup of an encrypted log. */
     private static byte[] backup(int snapshotFormat, String key) {
-        ByteBuffer bytes = ByteBuffer.allocate(80).put("SLWPBKUP".getBytes(StandardCharsets.US_ASCII)).putInt(1).putShort((short) 0).putLong(7);
-        return bytes.putInt(8).putInt(0).putInt(snapshotFormat).putShort((short) 12).put(key.getBytes(StandardCharsets.US_ASCII)).array();
+        ByteBuffer bytes = ByteBuffer.allocate(80)
+                .put("SLWPBKUP".getBytes(StandardCharsets.US_ASCII))
+                .putInt(1)
+                .putShort((short) 0)
+                .putLong(7);
+        return bytes.putInt(8)
+                .putInt(0)
+                .putInt(snapshotFormat)
+                .putShort((short) 12)
+                .put(key.getBytes(StandardCharsets.US_ASCII))
+                .array();
     }
 
     @Test
     void aRestoreNeedsTheKeyOnlyForAPlainBackup() {
         LogKeyring lost = LogKeyring.NONE.withNew(Ids.secure());
         String key = lost.newest().orElseThrow();
-        assertThatThrownBy(() -> saved.prepareRestore(backup(3, key), "f", LogKeyring.NONE)).hasMessageContainingAll(key, "--key-file");
+        assertThatThrownBy(() -> saved.prepareRestore(backup(3, key), "f", LogKeyring.NONE))
+                .hasMessageContainingAll(key, "--key-file");
         assertThat(saved.read().isEmpty()).isTrue();
         saved.prepareRestore(backup(2, key), "f", LogKeyring.NONE);
         assertThat(saved.read().ids()).hasSize(1).doesNotContain(key);
@@ -211,7 +241,10 @@ class LogEncryptingTest {
         Files.createDirectories(m1.root().resolve("var/lib/slipway/master/before-restore-1"));
 
         assertThat(new LogEncrypting(setting(ONE)).leftovers())
-                .containsExactly(plain.toString(), "m1:/var/lib/slipway/master.replaced", "m1:/var/lib/slipway/master/before-restore-1");
+                .containsExactly(
+                        plain.toString(),
+                        "m1:/var/lib/slipway/master.replaced",
+                        "m1:/var/lib/slipway/master/before-restore-1");
         assertThat(plain).exists();
     }
 }

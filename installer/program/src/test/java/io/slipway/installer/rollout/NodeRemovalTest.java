@@ -59,7 +59,15 @@ class NodeRemovalTest {
 
     private NodeRemoval removal(Duration drainLimit) {
         return new NodeRemoval(new NodeRemoval.Setting(
-                fleet, inventory, state, master, Clock.system(), drainLimit, Duration.ofHours(1), deleteVolumes, told::add));
+                fleet,
+                inventory,
+                state,
+                master,
+                Clock.system(),
+                drainLimit,
+                Duration.ofHours(1),
+                deleteVolumes,
+                told::add));
     }
 
     private NodeRemoval removal() {

@@ -126,7 +126,8 @@ final class ScriptedMaster implements Cluster {
                                 .get("s3Credentials")
                                 .text(s3Key));
                     case "/system/v1/format" -> HttpResponse.json(level == 0 ? 404 : 200, "{\"level\": " + level + "}");
-                    case "/system/v1/encryption" -> HttpResponse.json(200, logKey.isEmpty() ? "{}" : "{\"key\": \"" + logKey + "\"}");
+                    case "/system/v1/encryption" ->
+                        HttpResponse.json(200, logKey.isEmpty() ? "{}" : "{\"key\": \"" + logKey + "\"}");
                     case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
                     case "/slipway/v1/volumes" ->
@@ -212,8 +213,16 @@ final class ScriptedMaster implements Cluster {
                     Json one = Json.object().with("id", "id-of-" + host).with("hostname", host);
                     boolean ordered = orders.contains("drain " + host);
                     return ordered
-                            ? one.with("drain_info", Json.object().with("state", drains && looksAtRun == 0 ? "DRAINED" : "DRAINING"))
-                                    .with("finishing", Json.parse(looksAtRun > 0 && looksAtRun-- > 0 ? "[{\"text\":\"run 7\"}]" : "[]"))
+                            ? one.with(
+                                            "drain_info",
+                                            Json.object()
+                                                    .with("state", drains && looksAtRun == 0 ? "DRAINED" : "DRAINING"))
+                                    .with(
+                                            "finishing",
+                                            Json.parse(
+                                                    looksAtRun > 0 && looksAtRun-- > 0
+                                                            ? "[{\"text\":\"run 7\"}]"
+                                                            : "[]"))
                             : one.with("active", true);
                 })
                 .toList());

@@ -430,7 +430,7 @@ class StepsOnAFolderTest {
         String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\nhttp-proxy: http://proxy.example:3128\n";
         perform(plan(desired(yaml, archive)), archive);
         List<Item> wanted = desired(yaml + "buildah: true", archive);
-        assertThat(wanted).contains(new Item.Buildah());
+        assertThat(wanted).contains(Item.Program.BUILDAH);
         assertThat(plan(wanted))
                 .extracting(step -> step.item().name())
                 .contains(Layout.unit("agent"))
@@ -442,7 +442,7 @@ class StepsOnAFolderTest {
                 /bin/chmod +x %1$s/apt-get; look_buildah; %3$s; look_buildah""";
         Scripts scripts = new Scripts(root.toString(), TIMEOUT);
         Path program = Files.copy(Path.of("/bin/sh"), folder.resolve("buildah"));
-        String make = new Item.Buildah().make();
+        String make = Item.Program.BUILDAH.make();
 
         assertThat(host.run(scripts.plain(script.formatted(programs, "missing", make)), TIMEOUT)
                         .err())
@@ -458,7 +458,7 @@ class StepsOnAFolderTest {
         String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\n";
         perform(plan(desired(yaml, archive)), archive);
         List<Item> wanted = desired(yaml + "docker-registry: true", archive);
-        assertThat(wanted).contains(new Item.DockerRegistry());
+        assertThat(wanted).contains(Item.Program.REGISTRY);
         assertThat(plan(wanted)).extracting(step -> step.item().name()).doesNotContain(Layout.unit("agent"));
         Path programs = Files.createDirectory(folder.resolve("programs"));
         String script = """
@@ -467,7 +467,7 @@ class StepsOnAFolderTest {
                 /bin/chmod +x %1$s/apt-get; look_registry; %3$s; look_registry""";
         Scripts scripts = new Scripts(root.toString(), TIMEOUT);
         Path program = Files.copy(Path.of("/bin/sh"), folder.resolve("docker-registry"));
-        String make = new Item.DockerRegistry().make();
+        String make = Item.Program.REGISTRY.make();
 
         assertThat(host.run(scripts.plain(script.formatted(programs, "missing", make)), TIMEOUT)
                         .err())

@@ -1,9 +1,9 @@
 package io.slipway.cli.auth;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.SavedClusters;
 import io.slipway.cli.connection.WebBrowser;
 import io.slipway.client.json.Json;
 import java.net.URI;

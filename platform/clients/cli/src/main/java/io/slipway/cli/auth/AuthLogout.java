@@ -1,8 +1,8 @@
 package io.slipway.cli.auth;
 
+import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.SavedClusters;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import java.util.Optional;

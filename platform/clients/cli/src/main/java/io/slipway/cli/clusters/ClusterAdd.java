@@ -1,11 +1,11 @@
 package io.slipway.cli.clusters;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.CaCertificates;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.FailoverTransport;
-import io.slipway.cli.connection.SavedClusters;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;

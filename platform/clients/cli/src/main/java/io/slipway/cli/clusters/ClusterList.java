@@ -1,7 +1,7 @@
 package io.slipway.cli.clusters;
 
+import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.SavedClusters;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.slipway.cli.clusters;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.connection.SavedClusters;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

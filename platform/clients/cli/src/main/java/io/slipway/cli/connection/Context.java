@@ -1,6 +1,7 @@
 package io.slipway.cli.connection;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.deploy.Caller;

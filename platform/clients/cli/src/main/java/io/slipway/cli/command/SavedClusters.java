@@ -1,6 +1,5 @@
-package io.slipway.cli.connection;
+package io.slipway.cli.command;
 
-import io.slipway.cli.command.CommandException;
 import io.slipway.http.LearningTransport;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
@@ -111,7 +110,8 @@ public final class SavedClusters {
                 .toList();
     }
 
-    List<URI> learnt(Cluster cluster) {
+    /** The masters that a cluster has named. */
+    public List<URI> learnt(Cluster cluster) {
         return LearningTransport.parse(
                 read(folderOf(cluster.name).resolve("masters")).orElse(""));
     }
