@@ -20,7 +20,8 @@ class AgentConfigTest {
         assertThat(config.attributes()).isEqualTo(Attributes.NONE);
         assertThat(config.sandboxMaxAge()).isEqualTo(Duration.ofDays(7));
         assertThat(config.sandboxMaxNumber()).isEqualTo(500);
-        assertThat(config.containers()).isEqualTo(new AgentConfig.Containment(true, false, 10_000, 10_485_760, 5, false));
+        assertThat(config.containers())
+                .isEqualTo(new AgentConfig.Containment(true, false, 10_000, 10_485_760, 5, false));
     }
 
     @Test

@@ -41,8 +41,8 @@ public record DiskClaim(Path folder, Kind kind, long sizeBytes, boolean strict, 
         long mb = task.resources().milli(Resources.DISK) / 1000;
         for (PersistentVolume volume : task.volumes()) {
             mb -= volume.sizeMb();
-            boolean chosen = volume.sizeMb() != VOLUME_DEFAULT_MB
-                    || !task.labels().containsKey("SLIPWAY_COMPOSE_SERVICE");
+            boolean chosen =
+                    volume.sizeMb() != VOLUME_DEFAULT_MB || !task.labels().containsKey("SLIPWAY_COMPOSE_SERVICE");
             Volumes.Place place = Volumes.Place.of(record.frameworkId(), volume, task.resources());
             all.add(volume(folders.volumes().folder(place), volume.sizeMb(), chosen, task));
         }
@@ -83,9 +83,10 @@ public record DiskClaim(Path folder, Kind kind, long sizeBytes, boolean strict, 
     /** The use, the size and the remedy, for the owner of the task. */
     String describe(long usedBytes) {
         String what = switch (kind) {
-            case SANDBOX -> task.container() == null || task.container().image() == null
-                    ? "its sandbox holds "
-                    : "its sandbox and container hold ";
+            case SANDBOX ->
+                task.container() == null || task.container().image() == null
+                        ? "its sandbox holds "
+                        : "its sandbox and container hold ";
             case SHARED_FOLDER -> "the shared folders of its pod hold ";
             case VOLUME -> "its volume holds ";
         };

@@ -1,6 +1,5 @@
 package io.slipway.agent.disk;
 
-import io.micrometer.core.instrument.Timer;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.pressure.SpaceWatch;
@@ -8,9 +7,9 @@ import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskRun;
 import io.slipway.agent.task.TaskServices;
 import io.slipway.agent.volume.GroupFolders;
-import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -119,9 +118,10 @@ public final class DiskGuard {
      */
     public CompletableFuture<Optional<String>> admit(TaskRecord record) {
         watch(record);
-        CompletableFuture<Optional<String>> refusal = record.task().command().uris().isEmpty()
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : blocking(() -> sandboxes.written(record)).thenApply(any -> Optional.empty());
+        CompletableFuture<Optional<String>> refusal =
+                record.task().command().uris().isEmpty()
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : blocking(() -> sandboxes.written(record)).thenApply(any -> Optional.empty());
         for (DiskClaim own : DiskClaim.of(record, folders)) {
             Gauge shared = gauges.get(own.folder());
             DiskClaim claim = shared == null ? own : own.and(shared.claim);
@@ -134,7 +134,10 @@ public final class DiskGuard {
             }
         }
         return refusal.exceptionally(failure -> {
-            LOG.warn("cannot measure the files of task {}; it starts anyway", record.task().taskId(), failure);
+            LOG.warn(
+                    "cannot measure the files of task {}; it starts anyway",
+                    record.task().taskId(),
+                    failure);
             return Optional.empty();
         });
     }
@@ -142,7 +145,8 @@ public final class DiskGuard {
     private void tick() {
         gauges.values().forEach(gauge -> gauge.writers.clear());
         for (TaskRun run : tasks.all()) {
-            if (run.active() && (run.container().isPresent() || run.record().task().isDelegated())) {
+            if (run.active()
+                    && (run.container().isPresent() || run.record().task().isDelegated())) {
                 DiskClaim.of(run.record(), folders).forEach(claim -> add(claim, run));
             }
         }
@@ -171,15 +175,19 @@ public final class DiskGuard {
     }
 
     private void judge(String mount, Disk disk, Space space) {
-        List<Gauge> here =
-                gauges.values().stream().filter(gauge -> gauge.disk.equals(mount)).toList();
+        List<Gauge> here = gauges.values().stream()
+                .filter(gauge -> gauge.disk.equals(mount))
+                .toList();
         long now = now();
         boolean complete = now - disk.urgentNanos > SLOW.toNanos()
                 || here.stream().noneMatch(gauge -> gauge.busy || now - gauge.dueNanos >= 0);
         List<DiskRule.Use> uses = here.stream()
                 .filter(gauge -> gauge.writers.stream().anyMatch(TaskRun::active))
                 .map(gauge -> new DiskRule.Use(
-                        gauge.claim, gauge.bytes, gauge.grows, gauge.writers.stream().allMatch(TaskRun::exceedsDisk)))
+                        gauge.claim,
+                        gauge.bytes,
+                        gauge.grows,
+                        gauge.writers.stream().allMatch(TaskRun::exceedsDisk)))
                 .toList();
         for (DiskRule.Stop stop : disk.rule.decide(space, uses, complete)) {
             here.stream()

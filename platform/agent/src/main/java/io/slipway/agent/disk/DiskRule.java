@@ -58,14 +58,16 @@ final class DiskRule {
         List<Stop> stops = new ArrayList<>();
         uses.stream()
                 .filter(use -> use.stopped() || use.claim().isExceededBy(use.bytes()))
-                .forEach(use -> stops.add(new Stop(use.claim(), exceeded(use.claim(), use.bytes()), low ? LOW_GRACE : GRACE)));
+                .forEach(use ->
+                        stops.add(new Stop(use.claim(), exceeded(use.claim(), use.bytes()), low ? LOW_GRACE : GRACE)));
         if (low && complete && stops.isEmpty() && disk.freeBytes() < stopBelow) {
             String cause = "stopped, because the node's disk has only " + (disk.freeBytes() >> 20)
                     + " MiB left, and this task is furthest over its size: ";
             uses.stream()
                     .filter(use -> use.grows() && use.excess() >= disk.reserveBytes() / 2)
                     .max(Comparator.comparingLong(Use::excess))
-                    .ifPresent(use -> stops.add(new Stop(use.claim(), cause + use.claim().describe(use.bytes()), LOW_GRACE)));
+                    .ifPresent(use ->
+                            stops.add(new Stop(use.claim(), cause + use.claim().describe(use.bytes()), LOW_GRACE)));
         }
         if (!low) {
             stopBelow = Long.MAX_VALUE;

@@ -62,6 +62,7 @@ final class TaskMachine {
     private String warning = "";
     /** The masters keep only the last message of a task, so each report of a running one repeats this. */
     private String unkept = "";
+
     private String hold = "";
     private boolean loading;
     private @Nullable String eviction;

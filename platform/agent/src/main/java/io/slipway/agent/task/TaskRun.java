@@ -195,9 +195,7 @@ public final class TaskRun {
         String overDisk = status.state().terminal() ? machine.overDisk() : null;
         TaskStatus own = overDisk == null ? status : status.because(Reason.REASON_CONTAINER_LIMITATION_DISK, overDisk);
         reports.forward(
-                eviction == null ? own : status.because(Reason.REASON_CONTAINER_PREEMPTED, eviction),
-                container,
-                saved);
+                eviction == null ? own : status.because(Reason.REASON_CONTAINER_PREEMPTED, eviction), container, saved);
         if (status.state().terminal()) {
             machine.endedByExecutor();
             events.ended();

@@ -29,7 +29,9 @@ class DiskClaimTest {
     }
 
     private static List<String> limits(TaskInfo task) {
-        return claims(task).stream().map(one -> one.kind() + " " + (one.sizeBytes() >> 20) + (one.strict() ? "!" : "")).toList();
+        return claims(task).stream()
+                .map(one -> one.kind() + " " + (one.sizeBytes() >> 20) + (one.strict() ? "!" : ""))
+                .toList();
     }
 
     private static TaskInfo disk(TaskInfo task, int mb) {
@@ -37,8 +39,8 @@ class DiskClaimTest {
     }
 
     private static TaskInfo named(String id, long mb, boolean readOnly) {
-        return APP.mounting(List.of(
-                new ContainerInfo.Mount("files", readOnly, new ContainerInfo.Source.Named("/shop/files", "f", id, mb, null, null, false))));
+        return APP.mounting(List.of(new ContainerInfo.Mount(
+                "files", readOnly, new ContainerInfo.Source.Named("/shop/files", "f", id, mb, null, null, false))));
     }
 
     @Test
@@ -61,15 +63,23 @@ class DiskClaimTest {
     void readersGuestsAndCachesOfBuildsHaveNoLimit() {
         assertThat(limits(named("shop#named-1", 300, true))).containsExactly("SANDBOX 0");
         assertThat(limits(named("shop_db#data#1", 300, false))).startsWith("VOLUME 300");
-        assertThat(limits(TestTasks.withLabel(named("shop#named-1", 300, false), TaskInfo.BUILD_IMAGES_LABEL, "true"))).startsWith("VOLUME 300");
-        assertThat(limits(TestTasks.withLabel(TestTasks.withVolume(APP, "v", "cache"), "JENKINS_CONTROLLER", "/ci"))).startsWith("VOLUME 1");
+        assertThat(limits(TestTasks.withLabel(named("shop#named-1", 300, false), TaskInfo.BUILD_IMAGES_LABEL, "true")))
+                .startsWith("VOLUME 300");
+        assertThat(limits(TestTasks.withLabel(TestTasks.withVolume(APP, "v", "cache"), "JENKINS_CONTROLLER", "/ci")))
+                .startsWith("VOLUME 1");
     }
 
     @Test
     void theRemedyFitsTheOwner() {
-        TaskInfo run = TestTasks.withVariable(TestTasks.shell("shop.report_20270101000000abcde.1", "true"), "SLIPWAY_JOB_RUN", "r");
+        TaskInfo run = TestTasks.withVariable(
+                TestTasks.shell("shop.report_20270101000000abcde.1", "true"), "SLIPWAY_JOB_RUN", "r");
         TaskInfo kafka = TestTasks.withLabel(TestTasks.withVolume(APP, "v", "data"), "DCOS_PACKAGE_NAME", "kafka");
-        assertThat(Stream.of(APP, TestTasks.withVolume(APP, "v", "data"), kafka, run, TestTasks.shell("spark@driver-1", "true"))
+        assertThat(Stream.of(
+                                APP,
+                                TestTasks.withVolume(APP, "v", "data"),
+                                kafka,
+                                run,
+                                TestTasks.shell("spark@driver-1", "true"))
                         .map(task -> claims(task).get(0).remedy(50L << 20)))
                 .containsExactly(
                         "give it more with 'slipway app update /shop/db disk=100'",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
-import io.slipway.resources.Attributes;
 import io.slipway.agent.lending.Lender;
 import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.agent.testing.RecordingMaster;
@@ -18,6 +17,7 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.id.Ids;
@@ -64,7 +64,12 @@ class DiskGuardTest {
                 false,
                 Lender.Settings.DEFAULT,
                 ForwardSettings.NONE);
-        agent = Agent.start(config, new ComponentContext(loop, Ids.secure(), new Metrics(), (kind, fields) -> {}), master, fetcher, System.getenv());
+        agent = Agent.start(
+                config,
+                new ComponentContext(loop, Ids.secure(), new Metrics(), (kind, fields) -> {}),
+                master,
+                fetcher,
+                System.getenv());
         Await.get(agent.id());
     }
 
@@ -73,7 +78,10 @@ class DiskGuardTest {
         agent.close(true);
         loop.close();
         if (mounted) {
-            assertThat(new ProcessBuilder("umount", "-l", work.toString()).start().waitFor()).isZero();
+            assertThat(new ProcessBuilder("umount", "-l", work.toString())
+                            .start()
+                            .waitFor())
+                    .isZero();
         }
     }
 
@@ -83,7 +91,8 @@ class DiskGuardTest {
     }
 
     private Path sandbox(TaskId task) throws Exception {
-        return work.resolve("slaves/agent-1/frameworks/framework-1/executors/" + task + "/runs/latest").toRealPath();
+        return work.resolve("slaves/agent-1/frameworks/framework-1/executors/" + task + "/runs/latest")
+                .toRealPath();
     }
 
     private String stopped(TaskId task) throws Exception {
@@ -99,19 +108,28 @@ class DiskGuardTest {
     @Test
     void onlyWhatATaskItselfWritesCountsAlsoAfterARestartOfTheAgent() throws Exception {
         open(true);
-        TaskId modest = run(TestTasks.withUri(TestTasks.shell("modest", "yes | head -c 4000000; touch done" + STAY), "http://x/y.tgz"), 1);
+        TaskId modest = run(
+                TestTasks.withUri(
+                        TestTasks.shell("modest", "yes | head -c 4000000; touch done" + STAY), "http://x/y.tgz"),
+                1);
         Await.until("fetch", () -> fetcher.started.size() == 1);
         Files.write(sandbox(modest).resolve("y.jar"), new byte[5 << 20]);
         fetcher.started.get(0).done().complete(null);
         TaskId without = run(TestTasks.shell("without", "head -c 3000000 /dev/zero >f; touch done" + STAY), 0);
         master.report(without, TaskState.TASK_RUNNING);
-        Await.until("output", () -> Files.exists(sandbox(modest).resolve("done")) && Files.exists(sandbox(without).resolve("done")));
+        Await.until(
+                "output",
+                () -> Files.exists(sandbox(modest).resolve("done"))
+                        && Files.exists(sandbox(without).resolve("done")));
         agent.close(false);
         open(true);
 
-        TaskId greedy = run(TestTasks.shell("shop_web.instance-1._app.1", "mkdir d; head -c 2500000 /dev/zero >d/stdout" + STAY), 2);
+        TaskId greedy = run(
+                TestTasks.shell("shop_web.instance-1._app.1", "mkdir d; head -c 2500000 /dev/zero >d/stdout" + STAY),
+                2);
         assertThat(stopped(greedy))
-                .isEqualTo("disk limit exceeded: its sandbox holds 3 MiB of 2 MiB; give it more with 'slipway app update /shop/web disk=6'");
+                .isEqualTo(
+                        "disk limit exceeded: its sandbox holds 3 MiB of 2 MiB; give it more with 'slipway app update /shop/web disk=6'");
         assertThat(sandbox(greedy).resolve("d/stdout")).hasSize(2_500_000);
         assertRuns(modest);
         assertRuns(without);
@@ -121,7 +139,8 @@ class DiskGuardTest {
     }
 
     private static TaskInfo database(int attempt, String command) {
-        return TestTasks.withVolume(TestTasks.shell("db.instance-1._app." + attempt, command + STAY), "db#data", "data");
+        return TestTasks.withVolume(
+                TestTasks.shell("db.instance-1._app." + attempt, command + STAY), "db#data", "data");
     }
 
     @Test
@@ -129,12 +148,15 @@ class DiskGuardTest {
         open(true);
         assertThat(master.registrations().get(0).info().enforcesDisk()).isTrue();
         TaskId first = run(database(1, "head -c 1500000 /dev/zero >data/rows"), 1);
-        assertThat(stopped(first)).startsWith("disk limit exceeded: its volume holds 2 MiB of 1 MiB; set its size: 4 in the file of /db");
+        assertThat(stopped(first))
+                .startsWith("disk limit exceeded: its volume holds 2 MiB of 1 MiB; set its size: 4 in the file of /db");
         Path rows = sandbox(first).resolve("data/rows").toRealPath();
-        HttpResponse.Full health = (HttpResponse.Full) Await.get(agent.handler().handle(HttpRequest.get("/system/health/v1")).toCompletableFuture());
+        HttpResponse.Full health = (HttpResponse.Full) Await.get(
+                agent.handler().handle(HttpRequest.get("/system/health/v1")).toCompletableFuture());
         assertThat(health.text()).contains("\"sizeBytes\":1048576,\"remedy\":\"set its size: 4");
 
-        assertThat(stopped(run(database(2, "echo more >>data/rows"), 1))).startsWith("not started, disk limit exceeded: its volume holds 2 MiB");
+        assertThat(stopped(run(database(2, "echo more >>data/rows"), 1)))
+                .startsWith("not started, disk limit exceeded: its volume holds 2 MiB");
         assertThat(rows).hasSize(1_500_000);
 
         Files.delete(rows);
@@ -155,17 +177,24 @@ class DiskGuardTest {
     @Test
     @Needs(Need.ROOT)
     void aFastWriterWithoutASizeIsStoppedBeforeTheDiskIsFull() throws Exception {
-        mounted = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=200m", "tmpfs", work.toString()).start().waitFor() == 0;
+        mounted = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=200m", "tmpfs", work.toString())
+                        .start()
+                        .waitFor()
+                == 0;
         open(true);
         assertThat(mounted).isTrue();
-        try (RandomAccessFile ballast = new RandomAccessFile(work.resolve("ballast").toFile(), "rw")) {
+        try (RandomAccessFile ballast =
+                new RandomAccessFile(work.resolve("ballast").toFile(), "rw")) {
             for (int i = 0; i < 170; i++) {
                 ballast.write(new byte[1 << 20]);
             }
         }
         TaskId quiet = run(TestTasks.shell("quiet", "head -c 2000000 /dev/zero >f" + STAY), 0);
-        TaskId writer = run(TestTasks.shell("writer", "trap '' TERM; while head -c 400000 /dev/zero >>f; do sleep 0.2; done"), 0);
-        assertThat(stopped(writer)).startsWith("stopped, because the node's disk has only").contains("MiB without a size");
+        TaskId writer = run(
+                TestTasks.shell("writer", "trap '' TERM; while head -c 400000 /dev/zero >>f; do sleep 0.2; done"), 0);
+        assertThat(stopped(writer))
+                .startsWith("stopped, because the node's disk has only")
+                .contains("MiB without a size");
         assertThat(Files.getFileStore(work).getUsableSpace()).isGreaterThan(1 << 20);
         assertRuns(quiet);
     }

@@ -16,7 +16,9 @@ public record LogEncryption(Optional<String> key, boolean complete, List<String>
         return new LogEncryption(
                 json.get("key").text(),
                 json.get("complete").flag(false),
-                json.get("problems").items().stream().map(problem -> problem.text("")).toList());
+                json.get("problems").items().stream()
+                        .map(problem -> problem.text(""))
+                        .toList());
     }
 
     /** For scripts. */

@@ -322,4 +322,9 @@ public final class SlipwayClient {
     public Overview overview() {
         return new Overview(api);
     }
+
+    /** What the cluster lacks for production. */
+    public Production production() {
+        return new Production(api);
+    }
 }

@@ -193,10 +193,13 @@ class ComposeTest {
     @Test
     void aClusterWithLoginsGetsAWarningOfPasswordsInVariablesThatStrictAllows() {
         String file = WEB + "    environment: {DB_PASSWORD: hunter2}";
-        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run").err()).doesNotContain("DB_PASSWORD");
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run")
+                        .err())
+                .doesNotContain("DB_PASSWORD");
 
         answer("GET /system/v1/about", 200, "{'features':{'auth':true}}");
-        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run", "--strict").err())
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run", "--strict")
+                        .err())
                 .contains("can read DB_PASSWORD of /store/web")
                 .doesNotContain("hunter2", "--strict allows no");
     }

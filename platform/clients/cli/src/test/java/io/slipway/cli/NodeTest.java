@@ -43,7 +43,15 @@ class NodeTest {
         assertThat(plain.err()).isEmpty();
         assertThat(plain.out()).startsWith("Node one (m-S0) is draining");
         CommandRun all = CommandRun.of(
-                door, "node", "drain", "m-S0", "--deadline=10m", "--max-parallel=2", "--max-grace=30s", "--gone", "--finish-limit=0");
+                door,
+                "node",
+                "drain",
+                "m-S0",
+                "--deadline=10m",
+                "--max-parallel=2",
+                "--max-grace=30s",
+                "--gone",
+                "--finish-limit=0");
         assertThat(all.exitCode()).isZero();
         assertThat(door.bodies(CALLS))
                 .containsExactly(
@@ -136,16 +144,24 @@ class NodeTest {
 
     @Test
     void namesTheRunsForWhichADrainWaits() {
-        String run = ",\"finishing\":[{\"name\":\"run 7 of job report\",\"text\":\"run 7 of job report has run for 3 min\"}]";
+        String run =
+                ",\"finishing\":[{\"name\":\"run 7 of job report\",\"text\":\"run 7 of job report has run for 3 min\"}]";
         door.on("GET /mesos/state", 200, "{\"slaves\":[" + node("m-S0", "one", "\"active\":true" + run) + "]}");
-        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--deadline=20m").out())
-                .contains("would wait: run 7 of job report has run for 3 min, and would be stopped after 20 min of the drain");
-        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--json").out()).containsPattern("stops_in_seconds\" ?: ?3600");
-        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--finish-limit=0").out()).doesNotContain("would wait");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--deadline=20m")
+                        .out())
+                .contains(
+                        "would wait: run 7 of job report has run for 3 min, and would be stopped after 20 min of the drain");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--json")
+                        .out())
+                .containsPattern("stops_in_seconds\" ?: ?3600");
+        assertThat(CommandRun.of(door, "node", "drain", "one", "--dry-run", "--finish-limit=0")
+                        .out())
+                .doesNotContain("would wait");
         assertThat(door.bodies(CALLS)).isEmpty();
 
         nodes(",\"deactivated\":true,\"drain_info\":{\"state\":\"DRAINING\"}" + run);
-        assertThat(CommandRun.of(door, "node", "drain", "one").out()).contains("\n  run 7 of job report has run for 3 min");
+        assertThat(CommandRun.of(door, "node", "drain", "one").out())
+                .contains("\n  run 7 of job report has run for 3 min");
         assertThat(CommandRun.of(door, "node", "drain", "one", "--json").out()).contains("\"run 7 of job report\"");
         CommandRun late = CommandRun.of(door, "node", "drain", "one", "--wait", "--timeout=1s");
         assertThat(late.err()).contains("run 7 of job report has run for 3 min", "timed out after 1 s");

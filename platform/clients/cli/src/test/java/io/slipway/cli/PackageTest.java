@@ -54,7 +54,9 @@ class PackageTest {
         assertThat(run.err()).contains("kafka cannot start on this cluster", "tls-folder");
 
         door.on("GET /system/v1/about", 200, "{\"features\":{\"auth\":true,\"tls\":true}}");
-        assertThat(CommandRun.of(door, "package", "install", "kafka", "--set", "security.login=true").err()).isEmpty();
+        assertThat(CommandRun.of(door, "package", "install", "kafka", "--set", "security.login=true")
+                        .err())
+                .isEmpty();
     }
 
     @Test

@@ -340,11 +340,14 @@ class ServiceTest {
     @Test
     void aNewPasswordNamesTheRestartOfItsClients() {
         users(plan("COMPLETE", "\"status\":\"COMPLETE\",\"reason\":\"changed the user bob\""));
-        door.on("GET " + SECRET.replace("alice", "bob"), 404, "{}").on("PUT " + SECRET.replace("alice", "bob"), 201, "{}");
+        door.on("GET " + SECRET.replace("alice", "bob"), 404, "{}")
+                .on("PUT " + SECRET.replace("alice", "bob"), 201, "{}");
 
-        assertThat(CommandRun.of(door, "service", "kafka", "user", "password", "bob").err())
+        assertThat(CommandRun.of(door, "service", "kafka", "user", "password", "bob")
+                        .err())
                 .contains("new connections of bob fail", "slipway secret restart kafka/users/bob");
-        assertThat(CommandRun.of(door, "service", "kafka", "user", "password", "bob", "--secret", "kafka/new").err())
+        assertThat(CommandRun.of(door, "service", "kafka", "user", "password", "bob", "--secret", "kafka/new")
+                        .err())
                 .contains("slipway secret restart kafka/new");
     }
 }

@@ -233,7 +233,9 @@ final class Drains {
     /** Whether the task, or another of its group, has a volume or writes to a path of the machine. */
     private static boolean hasData(Task task, List<Task> all) {
         TaskGroup group = task.info().group();
-        return (group == null ? Stream.of(task) : all.stream().filter(one -> group.equals(one.info().group())))
+        return (group == null
+                        ? Stream.of(task)
+                        : all.stream().filter(one -> group.equals(one.info().group())))
                 .map(Task::info)
                 .anyMatch(info -> !info.volumes().isEmpty()
                         || Stream.ofNullable(info.container())

@@ -213,7 +213,8 @@ class DrainsTest {
         assertThat(call("DRAIN_AGENT", ",\"max_parallel\":0").text())
                 .contains("drain_agent.max_parallel: 0; expected 1 or more");
         assertThat(call("DRAIN_AGENT", ",\"deadline\":5").text()).contains("deadline: 5; expected {\"nanoseconds\"");
-        assertThat(call("DRAIN_AGENT", ",\"finish_limit\":{\"nanoseconds\":-1}").text()).contains("finish_limit: PT-0.000000001S; expected 0 or more");
+        assertThat(call("DRAIN_AGENT", ",\"finish_limit\":{\"nanoseconds\":-1}").text())
+                .contains("finish_limit: PT-0.000000001S; expected 0 or more");
         HttpResponse.Full unknown =
                 post("{\"type\":\"DEACTIVATE_AGENT\",\"deactivate_agent\":{\"agent_id\":{\"value\":\"x\"}}}");
         assertThat(unknown.status()).isEqualTo(400);
@@ -250,7 +251,12 @@ class DrainsTest {
     private static final String TEN_MINUTES = ",\"finish_limit\":{\"nanoseconds\":600000000000}";
 
     private static TaskInfo asRun(TaskInfo task) {
-        return task.withCommand(task.command().withEnvironment(Map.of("SLIPWAY_JOB_ID", "report", "SLIPWAY_JOB_RUN", task.taskId().value())));
+        return task.withCommand(task.command()
+                .withEnvironment(Map.of(
+                        "SLIPWAY_JOB_ID",
+                        "report",
+                        "SLIPWAY_JOB_RUN",
+                        task.taskId().value())));
     }
 
     private TaskInfo task(String id) {
@@ -267,7 +273,10 @@ class DrainsTest {
 
     private List<String> killedAfter(int seconds) {
         bench.pass(Duration.ofSeconds(seconds));
-        return agent.take(ToAgent.Kill.class).stream().map(kill -> kill.taskId().value()).distinct().toList();
+        return agent.take(ToAgent.Kill.class).stream()
+                .map(kill -> kill.taskId().value())
+                .distinct()
+                .toList();
     }
 
     private List<String> told() {
@@ -293,13 +302,16 @@ class DrainsTest {
                 task("driver").withLabels(Map.of(TaskInfo.FINISHES_LABEL, "Spark driver 7")),
                 task("web"));
         bench.pass(Duration.ofMinutes(3));
-        assertThat(answer(HttpRequest.get("/state")).text()).contains("\"text\":\"run r1 of job report has run for 3 min\"");
+        assertThat(answer(HttpRequest.get("/state")).text())
+                .contains("\"text\":\"run r1 of job report has run for 3 min\"");
         assertThat(slaves()).doesNotContain("finishing");
 
         call("DRAIN_AGENT", TEN_MINUTES + ",\"max_parallel\":1");
         assertThat(killedAfter(70)).containsExactly("web");
         assertThat(slaves())
-                .contains("run r1 of job report has run for 4 min, and is stopped in 8 min unless it ends", "\"stops_in_seconds\":530")
+                .contains(
+                        "run r1 of job report has run for 4 min, and is stopped in 8 min unless it ends",
+                        "\"stops_in_seconds\":530")
                 .contains("build agent build of /ci has run for", "Spark driver 7 has run for");
         told();
         assertThat(killedAfter(525)).containsExactly("web");
@@ -318,7 +330,9 @@ class DrainsTest {
     }
 
     private TaskInfo database() {
-        return task("db").mounting(List.of(new ContainerInfo.Mount("data", false, new ContainerInfo.Source.HostPath("/srv/db"))));
+        return task("db")
+                .mounting(
+                        List.of(new ContainerInfo.Mount("data", false, new ContainerInfo.Source.HostPath("/srv/db"))));
     }
 
     @Test

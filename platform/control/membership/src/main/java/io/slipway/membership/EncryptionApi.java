@@ -51,8 +51,9 @@ public final class EncryptionApi implements HttpHandler {
 
     /** A change that takes longer continues, and the answer says that it is not complete. */
     private CompletionStage<HttpResponse> encrypt() {
-        return statusAfter(
-                log.encrypt().copy().completeOnTimeout(null, MastersApi.ANSWER_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+        return statusAfter(log.encrypt()
+                .copy()
+                .completeOnTimeout(null, MastersApi.ANSWER_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     private CompletionStage<HttpResponse> statusAfter(CompletableFuture<Void> change) {
@@ -68,7 +69,8 @@ public final class EncryptionApi implements HttpHandler {
         }
         return cause instanceof ConfigException masters
                 ? HttpResponse.message(
-                        409, "cannot encrypt the log: " + String.join("; ", masters.problems()) + ". Nothing was changed.")
+                        409,
+                        "cannot encrypt the log: " + String.join("; ", masters.problems()) + ". Nothing was changed.")
                 : MastersApi.failed(failure);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.problems;
 
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.http.paths.Started;
+import io.slipway.master.health.NodeHealth;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
@@ -58,6 +59,12 @@ public final class ClusterProblems {
     /** The list; empty on a follower, and before a leader's first round. */
     public Optional<ProblemList> current() {
         return latest.map(Inspection::list);
+    }
+
+    /** The health of the nodes in the last round; empty on a follower. */
+    public CompletableFuture<List<NodeHealth>> nodeHealth() {
+        return read().thenApply(
+                        list -> latest.map(round -> round.nodes().health()).orElse(List.of()));
     }
 
     /** A new leader checks at once. A follower has what the last leader has recorded. */

@@ -118,7 +118,8 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
     }
 
     private static boolean explains(Problem problem, UnitHealth unit) {
-        return (problem.isCritical() && !problem.kind().equals("volume-full")) || unit.output().startsWith(problem.cause());
+        return (problem.isCritical() && !problem.kind().equals("volume-full"))
+                || unit.output().startsWith(problem.cause());
     }
 
     /** @param pressed whether the node itself finds the disk too full */
@@ -155,8 +156,8 @@ record NodeProblems(Predicate<Problem> open, Map<AgentId, Deactivation> deactiva
                         app.map(id -> "slipway " + noun + " show " + id).orElse("slipway top"))
                 .withPart(volume.name())
                 .withPath(app.orElse(""))
-                .criticalIf(volume.remedy() != null
-                        && volume.freeBytes() < volume.sizeBytes() * ENFORCED_CRITICAL_SHARE);
+                .criticalIf(
+                        volume.remedy() != null && volume.freeBytes() < volume.sizeBytes() * ENFORCED_CRITICAL_SHARE);
     }
 
     private static String size(long bytes) {

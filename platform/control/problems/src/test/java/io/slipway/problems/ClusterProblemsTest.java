@@ -261,7 +261,12 @@ class ClusterProblemsTest {
     }
 
     private List<Problem> withVolume(long usedMb, @Nullable String remedy) {
-        node("agent", true, UNIT.well("").withSpaces(List.of(new Space("v1", "shop_db.instance-1._app.1", usedMb * MIB, 100 * MIB, remedy))));
+        node(
+                "agent",
+                true,
+                UNIT.well("")
+                        .withSpaces(List.of(
+                                new Space("v1", "shop_db.instance-1._app.1", usedMb * MIB, 100 * MIB, remedy))));
         return after(10);
     }
 
@@ -272,7 +277,8 @@ class ClusterProblemsTest {
         assertThat(withVolume(76, "grow it")).extracting(Problem::isCritical).containsExactly(false);
         assertThat(withVolume(120, null)).extracting(Problem::isCritical).containsExactly(false);
         assertThat(withVolume(91, "grow it")).extracting(Problem::isCritical).containsExactly(true);
-        assertThat(withVolume(120, "grow it").get(0).cause()).contains("holds 120 MiB of 100 MiB; its task cannot run; grow it");
+        assertThat(withVolume(120, "grow it").get(0).cause())
+                .contains("holds 120 MiB of 100 MiB; its task cannot run; grow it");
     }
 
     @Test

@@ -274,15 +274,20 @@ class ReleaseChangesTest {
                 .singleElement()
                 .asString()
                 .startsWith("/db has data, and is stopped and started only because a tag has moved: image db sha256:1");
-        assertThat(releases.dryRun(WEB, DB.replace("{'id':'/db',", "{'id':'/db','mem':99,")).warnings()).isEmpty();
+        assertThat(releases.dryRun(WEB, DB.replace("{'id':'/db',", "{'id':'/db','mem':99,"))
+                        .warnings())
+                .isEmpty();
     }
 
     @Test
     void aCanaryBehindAVirtualIpWarnsOfClientsThatStayConnected() {
         String app = "{'id':'/api','cmd':'one','portDefinitions':[{'port':0,'labels':{'VIP_0':'/api:80'}}]}";
         releases.live(app, WEB);
-        assertThat(releases.dryRun(app.replace("one", "two")).deployment().warnings()).isEmpty();
-        assertThat(releases.start(CANARY, app.replace("one", "two"), WEB.replace("one", "two")).deployment().warnings())
+        assertThat(releases.dryRun(app.replace("one", "two")).deployment().warnings())
+                .isEmpty();
+        assertThat(releases.start(CANARY, app.replace("one", "two"), WEB.replace("one", "two"))
+                        .deployment()
+                        .warnings())
                 .singleElement()
                 .asString()
                 .contains("the virtual IP of /api divides only new connections");

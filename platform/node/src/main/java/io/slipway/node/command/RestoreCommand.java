@@ -130,7 +130,12 @@ final class RestoreCommand implements Callable<Integer> {
             } else {
                 MasterSettings settings = MasterSettings.of(Role.MASTER.read(
                         List.of(Source.file(target.config), Source.environment(environment, Role.MASTER.settings()))));
-                restore(settings.home(), Optional.of(target.config), settings.membership(), settings.values().get(MasterKeys.LOG_KEY_FILE), line.getOut());
+                restore(
+                        settings.home(),
+                        Optional.of(target.config),
+                        settings.membership(),
+                        settings.values().get(MasterKeys.LOG_KEY_FILE),
+                        line.getOut());
             }
             return 0;
         } catch (ConfigException e) {
@@ -147,7 +152,12 @@ final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void restore(Path folder, Optional<Path> config, MembershipSettings members, Optional<Path> logKeyFile, PrintWriter out) {
+    private void restore(
+            Path folder,
+            Optional<Path> config,
+            MembershipSettings members,
+            Optional<Path> logKeyFile,
+            PrintWriter out) {
         GivenKey given = GivenKey.of(Optional.ofNullable(keyFile), file);
         OpenedBackup backup = BackupFile.open(file, given.backup());
         RestoredKeys keys = RestoredKeys.of(LogKeyFile.of(logKeyFile, folder), given.log(), backup, file);
@@ -156,7 +166,8 @@ final class RestoreCommand implements Callable<Integer> {
         try (Home home = Home.open(folder)) {
             MembershipSettings alone = members.restored();
             keys.save(ownership.user());
-            long index = RaftLog.restore(file, backup.state(), alone.log(home.resolve("log")).withCipher(keys.cipher()));
+            long index = RaftLog.restore(
+                    file, backup.state(), alone.log(home.resolve("log")).withCipher(keys.cipher()));
             WholeFile.replace(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
             Duration patience = config.isEmpty() ? OWN_AGENTS : agents.isEmpty() ? ANY_AGENTS : NAMED_AGENTS;
             new PendingRestore(Clock.system().now(), agents, patience.toSeconds(), runMissedJobs, Optional.of((long)

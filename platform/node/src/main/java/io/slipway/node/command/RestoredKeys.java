@@ -1,13 +1,13 @@
 package io.slipway.node.command;
 
 import io.slipway.backups.file.LogKeyUse;
+import io.slipway.backups.file.LogKeyring;
 import io.slipway.backups.file.OpenedBackup;
 import io.slipway.backups.file.TinkLogCipher;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.settings.LogKeyFile;
 import io.slipway.replication.raft.LogCipher;
 import io.slipway.runtime.id.Ids;
-import io.slipway.backups.file.LogKeyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,9 @@ record RestoredKeys(Path file, LogKeyring keys, boolean creates) {
         if (creates) {
             keys.write(file);
             if (user.isPresent()) {
-                Files.setOwner(file, file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user.get()));
+                Files.setOwner(
+                        file,
+                        file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user.get()));
             }
         }
     }

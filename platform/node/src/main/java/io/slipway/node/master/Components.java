@@ -76,6 +76,7 @@ import io.slipway.probes.PrometheusClient;
 import io.slipway.probes.TaskCommands;
 import io.slipway.problems.ProblemSources;
 import io.slipway.problems.ProblemsApi;
+import io.slipway.problems.production.ProductionApi;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.RoutesApi;
@@ -130,10 +131,7 @@ public final class Components {
             Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),
             Wiring.running(Secrets.COMPONENT, Components::secrets),
             Wiring.running(TeamsApi.COMPONENT, TeamWiring::start),
-            Wiring.running(
-                    AuthApi.COMPONENT,
-                    context -> Started.serving(context.shared().auth().api())
-                            .withHealth(context.shared().auth()::health)),
+            Wiring.running(AuthApi.COMPONENT, Components::auth),
             Wiring.serving(
                     DataBackupsApi.COMPONENT,
                     context -> new DataBackupsApi(context.shared().volumeBackups())),
@@ -187,6 +185,7 @@ public final class Components {
                             () -> context.shared().teams().view().removals())),
             Wiring.running(VolumesApi.COMPONENT, Components::volumes),
             Wiring.running(ProblemsApi.COMPONENT, Components::problems),
+            Wiring.serving(ProductionApi.COMPONENT, ProductionWiring::api),
             Wiring.running(HistoryApi.COMPONENT, Components::history),
             Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
             Wiring.serving(IndexPage.COMPONENT, context -> new IndexPage()));
@@ -317,6 +316,15 @@ public final class Components {
                 new SecretUsers(context.shared().scheduler(), context.shared().jobs());
         return Started.serving(new TaskSecrets(context.shared().master()::runs, secrets.api(users)))
                 .withHealth(secrets::health);
+    }
+
+    private static Started auth(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        return Started.serving(shared.auth().api())
+                .withHealth(() -> shared.auth()
+                        .health(
+                                shared.secrets().tokens(),
+                                context.base().process().clock().now()));
     }
 
     private static Started autoscaler(Wiring.Context context) {

@@ -96,7 +96,8 @@ public final class IsolatedMaster implements Node {
                 0,
                 Optional.empty(),
                 new VipSettings(NodeVips.Mode.OFF, List.of(), false),
-                new PagePorts(server, 0));
+                new PagePorts(server, 0),
+                Optional.empty());
     }
 
     public Scheduler scheduler() {

@@ -76,7 +76,9 @@ class ConfigCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"udp", "tcp"})
     void warnsThatUdpLosesLines(String scheme) throws IOException {
-        assertThat(check("role = agent\n" + AGENT + "log-syslog = " + scheme + "://127.0.0.1:514\n")).isZero();
-        assertThat(said.toString().contains("daemon.conf:4: log-syslog: UDP loses lines")).isEqualTo(scheme.equals("udp"));
+        assertThat(check("role = agent\n" + AGENT + "log-syslog = " + scheme + "://127.0.0.1:514\n"))
+                .isZero();
+        assertThat(said.toString().contains("daemon.conf:4: log-syslog: UDP loses lines"))
+                .isEqualTo(scheme.equals("udp"));
     }
 }

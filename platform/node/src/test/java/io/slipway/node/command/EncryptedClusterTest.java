@@ -46,8 +46,12 @@ class EncryptedClusterTest {
 
     private String restore(int exitCode, String arguments) {
         StringWriter text = new StringWriter();
-        CommandLine line = new CommandLine(new RestoreCommand(Map.of())).setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
-        assertThat(line.execute(arguments.replace("~", folder.toString()).split(" "))).as(text::toString).isEqualTo(exitCode);
+        CommandLine line = new CommandLine(new RestoreCommand(Map.of()))
+                .setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text));
+        assertThat(line.execute(arguments.replace("~", folder.toString()).split(" ")))
+                .as(text::toString)
+                .isEqualTo(exitCode);
         return text.toString();
     }
 
@@ -65,7 +69,8 @@ class EncryptedClusterTest {
 
     private void assertRestored(String name) throws IOException {
         try (PolicyCluster cluster = PolicyCluster.start(folder.resolve(name), false)) {
-            assertThat(cluster.ok("", "GET", "/secrets/v1/secret/default/db", "")).contains(SECRET);
+            assertThat(cluster.ok("", "GET", "/secrets/v1/secret/default/db", ""))
+                    .contains(SECRET);
             assertThat(run(cluster, 0, "master encrypt --status")).contains("on all masters");
         }
     }
@@ -74,7 +79,8 @@ class EncryptedClusterTest {
     void switchesAndComesBackFromEitherKindOfBackup() throws IOException {
         try (PolicyCluster cluster = PolicyCluster.start(folder.resolve("first"), false)) {
             cluster.ok("", "PUT", "/secrets/v1/secret/default/db", "{'value':'" + SECRET + "'}");
-            cluster.ok("", "POST", "/v2/apps", "{'id':'/web','cmd':'true','instances':0,'env':{'TOKEN':'" + ENV + "'}}");
+            cluster.ok(
+                    "", "POST", "/v2/apps", "{'id':'/web','cmd':'true','instances':0,'env':{'TOKEN':'" + ENV + "'}}");
             assertThat(run(cluster, 0, "backup ~/before")).contains("is not encrypted");
             assertThat(filesWith(SECRET, STORED)).hasSize(2).contains("before");
             assertThat(filesWith(ENV)).hasSize(2).contains("before");
@@ -88,36 +94,50 @@ class EncryptedClusterTest {
             run(cluster, 0, "master encrypt --add-key ~/first/home/log.key");
             run(cluster, 0, "master encrypt");
             assertThat(run(cluster, 0, "backup verify ~/plain")).contains("It needs the key");
-            assertThat(run(cluster, 0, "backup verify ~/plain --key-file ~/first/home/log.key")).contains("has its key");
+            assertThat(run(cluster, 0, "backup verify ~/plain --key-file ~/first/home/log.key"))
+                    .contains("has its key");
             run(cluster, 0, "backup schedule --to ~/backups --key-file ~/backup.key --cron @yearly");
             run(cluster, 0, "backup fetch --output ~/scheduled");
             run(cluster, 0, "master encrypt --add-key ~/wrong.key");
         }
         Files.move(folder.resolve("first/home/log.key"), folder.resolve("saved.key"));
-        assertThatThrownBy(() -> PolicyCluster.start(folder.resolve("first"), false)).hasMessageContainingAll("encrypted with the key", "log.key has no key");
+        assertThatThrownBy(() -> PolicyCluster.start(folder.resolve("first"), false))
+                .hasMessageContainingAll("encrypted with the key", "log.key has no key");
 
         assertThat(restore(1, "~/plain --home ~/second/home")).contains("--key-file", "Nothing was restored");
-        assertThat(restore(1, "~/plain --home ~/second/home --key-file ~/wrong.key")).contains("found only");
+        assertThat(restore(1, "~/plain --home ~/second/home --key-file ~/wrong.key"))
+                .contains("found only");
         assertThat(folder.resolve("second")).doesNotExist();
         restore(0, "~/plain --home ~/second/home --key-file ~/saved.key");
         assertRestored("second");
 
-        assertThat(restore(0, "~/scheduled --home ~/third/home --key-file ~/backup.key")).contains("Wrote the key");
+        assertThat(restore(0, "~/scheduled --home ~/third/home --key-file ~/backup.key"))
+                .contains("Wrote the key");
         assertRestored("third");
 
-        Files.writeString(folder.resolve("master.conf"), "home = " + folder.resolve("first/home") + "\njoin-token = 0123456789abcdef\nlog-key-file = " + folder.resolve("new.key"));
-        assertThat(restore(1, "~/scheduled --config ~/master.conf --key-file ~/backup.key")).contains("empty folder");
+        Files.writeString(
+                folder.resolve("master.conf"),
+                "home = " + folder.resolve("first/home") + "\njoin-token = 0123456789abcdef\nlog-key-file = "
+                        + folder.resolve("new.key"));
+        assertThat(restore(1, "~/scheduled --config ~/master.conf --key-file ~/backup.key"))
+                .contains("empty folder");
         assertThat(folder.resolve("new.key")).doesNotExist();
-        assertThatThrownBy(LogKeyFile.of(Optional.of(folder.resolve("new.key")), folder)::open).hasMessageContaining("is missing or empty");
+        assertThatThrownBy(LogKeyFile.of(Optional.of(folder.resolve("new.key")), folder)::open)
+                .hasMessageContaining("is missing or empty");
         Files.move(folder.resolve("first"), folder.resolve("aside"));
         restore(0, "~/scheduled --config ~/master.conf --key-file ~/backup.key");
-        assertThat(LogKeyFile.of(Optional.of(folder.resolve("new.key")), folder).open().keys()).hasSize(1);
+        assertThat(LogKeyFile.of(Optional.of(folder.resolve("new.key")), folder)
+                        .open()
+                        .keys())
+                .hasSize(1);
         assertThat(filesWith(SECRET, STORED, ENV)).isEmpty();
     }
 
     @Test
     void aLogThatEarlierReleasesMustReadStaysUnencrypted() throws IOException {
-        LogKeyring.NONE.withNew(Ids.secure()).write(Files.createDirectories(folder.resolve("home")).resolve("log.key"));
+        LogKeyring.NONE
+                .withNew(Ids.secure())
+                .write(Files.createDirectories(folder.resolve("home")).resolve("log.key"));
         restore(0, "src/test/resources/encrypted-1.backup --home ~/home --key-file src/test/resources/encrypted-1.key");
         try (PolicyCluster cluster = PolicyCluster.start(folder, false)) {
             assertThat(run(cluster, 1, "master encrypt")).contains("needs format level 4", "finalize");

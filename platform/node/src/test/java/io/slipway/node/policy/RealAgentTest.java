@@ -55,7 +55,12 @@ class RealAgentTest {
         TaskFetcher none = (order, progress) -> {
             throw new AssertionError("nothing is fetched");
         };
-        agent = Agent.start(config, new ComponentContext(loop, Ids.secure(), new Metrics(), (kind, fields) -> {}), cluster.gateway, none, System.getenv());
+        agent = Agent.start(
+                config,
+                new ComponentContext(loop, Ids.secure(), new Metrics(), (kind, fields) -> {}),
+                cluster.gateway,
+                none,
+                System.getenv());
         Await.get(agent.id());
     }
 
@@ -72,11 +77,14 @@ class RealAgentTest {
                 "PUT",
                 "/v2/apps/db?force=true",
                 "{'cmd':'" + command + "; exec sleep 600','cpus':0.1,'mem':32," + HERE
-                        + ",'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':" + sizeMb + "}}]}}");
+                        + ",'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':"
+                        + sizeMb + "}}]}}");
     }
 
     private void await(String command, String text) {
-        Await.until(command + " to say: " + text, () -> cluster.cli(PolicyCluster.ADMIN, command).text().contains(text));
+        Await.until(
+                command + " to say: " + text,
+                () -> cluster.cli(PolicyCluster.ADMIN, command).text().contains(text));
     }
 
     @Test
@@ -84,7 +92,9 @@ class RealAgentTest {
         Path found = folder.resolve("found");
         String command = "if [ -e data/rows ]; then touch " + found + "; else head -c 2500000 /dev/zero >data/rows; fi";
         database(2, command);
-        await("slipway app status /db", "not started, disk limit exceeded: its volume holds 3 MiB of 2 MiB; set its size: 6");
+        await(
+                "slipway app status /db",
+                "not started, disk limit exceeded: its volume holds 3 MiB of 2 MiB; set its size: 6");
         assertThat(found).doesNotExist();
 
         database(6, command);
@@ -105,7 +115,8 @@ class RealAgentTest {
         await("slipway app tasks /db --json", "TASK_RUNNING");
         await("slipway node drain 127.0.0.2 --dry-run", "of job report has run for");
 
-        assertThat(cluster.admin("slipway node drain 127.0.0.2")).contains("of job report has run for", "and is stopped in 59 min unless it ends");
+        assertThat(cluster.admin("slipway node drain 127.0.0.2"))
+                .contains("of job report has run for", "and is stopped in 59 min unless it ends");
         await("slipway node list", "a task of /db has data here, and stops after the builds and jobs");
         Files.createFile(go);
         await("slipway node list", "a task of /db keeps running for");

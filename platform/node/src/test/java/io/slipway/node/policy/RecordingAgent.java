@@ -52,7 +52,9 @@ final class RecordingAgent implements AgentGateway.Listener {
     @Override
     public void onMessage(ToAgent message) {
         if (message instanceof ToAgent.Run run) {
-            String words = run.task().taskId().value().contains("unkept") ? FixedWording.UNKEPT_VOLUME.with("/db is deleted") : "";
+            String words = run.task().taskId().value().contains("unkept")
+                    ? FixedWording.UNKEPT_VOLUME.with("/db is deleted")
+                    : "";
             report(Objects.requireNonNull(run.framework().id()), run.task().taskId(), TaskState.TASK_RUNNING, words);
             launched.add(run.task());
         } else if (message instanceof ToAgent.Kill kill) {
@@ -65,7 +67,11 @@ final class RecordingAgent implements AgentGateway.Listener {
 
     private void report(FrameworkId framework, TaskId task, TaskState state, String message) {
         TaskStatus status = TaskStatus.of(
-                task, state, TaskStatus.Source.SOURCE_EXECUTOR, Clock.system().now()).because(null, message);
+                        task,
+                        state,
+                        TaskStatus.Source.SOURCE_EXECUTOR,
+                        Clock.system().now())
+                .because(null, message);
         session.send(new FromAgent.Update(framework, status, state));
     }
 

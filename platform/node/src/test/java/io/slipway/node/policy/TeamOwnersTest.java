@@ -138,8 +138,11 @@ class TeamOwnersTest {
         run("admin", "auth user grant lea viewer /bank");
         assertThat(run("admin", "auth user revoke lea developer /shop/web")).doesNotContain("could read");
         run("admin", "auth user grant lea developer /lab");
-        assertThat(run("admin", "auth user revoke lea developer /lab")).contains("lea could read the secrets below /lab");
-        assertThat(run("admin", "auth user remove lea")).contains("lea could read the secrets below /shop").doesNotContain("/bank");
+        assertThat(run("admin", "auth user revoke lea developer /lab"))
+                .contains("lea could read the secrets below /lab");
+        assertThat(run("admin", "auth user remove lea"))
+                .contains("lea could read the secrets below /shop")
+                .doesNotContain("/bank");
     }
 
     @Test

@@ -21,7 +21,9 @@ class MacSystemTest {
                     {"id": "java", "cpus": 0.1, "mem": 128, "labels": {"SLIPWAY_JDK": "17-"}, "cmd": "java -version && touch '%s/ran'; sleep 1000"}
                     """.formatted(folder));
             Await.despiteErrors("the task", Duration.ofMinutes(2), () -> Files.exists(folder.resolve("ran")));
-            assertThat(cluster.output()).contains("os.name=OS X", "no login: every user of this machine").doesNotContain("VFORK");
+            assertThat(cluster.output())
+                    .contains("os.name=OS X", "no login: every user of this machine")
+                    .doesNotContain("VFORK");
         }
     }
 }

@@ -84,6 +84,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 audit | users/audit | POST /v2/pods
                 system | system | Up to date
                 backups | system/backups | No backups are scheduled
+                production | system/production | Next: slipway alert add alive
                 health | system/health | Slipway Scheduler
                 service-problems | service/db | Next: slipway vip list
                 """;

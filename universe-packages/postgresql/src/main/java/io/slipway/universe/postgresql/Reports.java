@@ -63,8 +63,9 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
                         ? List.of("there is no primary")
                         : sql.atPrimary(state, "\\set disk " + node.diskMb() + "\n" + WARNINGS));
         if (state.primary().isPresent() && !node.capture().isEmpty()) {
-            List<Long> set =
-                    sql.atPrimary(state, WAL_SETTINGS).stream().map(Long::valueOf).toList();
+            List<Long> set = sql.atPrimary(state, WAL_SETTINGS).stream()
+                    .map(Long::valueOf)
+                    .toList();
             Wal.shortAbsence(node.diskMb(), set.get(2) >> 20, set.get(1), set.get(0))
                     .ifPresent(all::add);
         }

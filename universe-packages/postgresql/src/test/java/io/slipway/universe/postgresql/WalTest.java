@@ -37,7 +37,9 @@ class WalTest {
         "4096, 16, 1024, 0, none",
         "4096, 16, -1, 60, none"
     })
-    void aReaderThatCameLaterIsWarnedUnlessItCanBeAwayForANight(int diskMb, long segmentMb, long keptMb, long seconds, String warning) {
-        assertThat(Wal.shortAbsence(diskMb, segmentMb, keptMb, seconds).orElse("none")).containsPattern(warning);
+    void aReaderThatCameLaterIsWarnedUnlessItCanBeAwayForANight(
+            int diskMb, long segmentMb, long keptMb, long seconds, String warning) {
+        assertThat(Wal.shortAbsence(diskMb, segmentMb, keptMb, seconds).orElse("none"))
+                .containsPattern(warning);
     }
 }

@@ -49,7 +49,10 @@ record Backup(String cluster, long index, Snapshot snapshot) {
         }
         // in a log that is restored from this backup, these states are the first entry
         states.replaceAll((name, state) -> new Snapshot.State(0, state.bytes(), state.records()));
-        return new Backup(cluster, replay.upTo(), Snapshot.of(states, new Position(0, 0, 0, 0)).withKey(key));
+        return new Backup(
+                cluster,
+                replay.upTo(),
+                Snapshot.of(states, new Position(0, 0, 0, 0)).withKey(key));
     }
 
     /** Its states for a new log: with the newest key, if there is one and their format level allows it. */

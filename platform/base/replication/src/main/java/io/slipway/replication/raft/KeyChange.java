@@ -72,7 +72,8 @@ record KeyChange(
                 if (!report.available().contains(key)) {
                     problems.add(who + " lacks the key " + key + ": give it the same log-key-file as the others");
                 } else if (inUse && !report.onlyKey().equals(key)) {
-                    problems.add(who + " still has files from before the key " + key + ": run 'slipway master encrypt'");
+                    problems.add(
+                            who + " still has files from before the key " + key + ": run 'slipway master encrypt'");
                 }
             } catch (IOException e) {
                 problems.add(who + " does not answer (" + e.getMessage() + "): start it, or remove it");

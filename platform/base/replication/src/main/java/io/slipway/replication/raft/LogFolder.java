@@ -93,7 +93,8 @@ final class LogFolder implements AutoCloseable {
             FileLock lock = lock(folder, channel);
             try {
                 refuseOthers(config);
-                List<String> missing = new StoredKeys(config).missingIn(config.cipher().keys());
+                List<String> missing =
+                        new StoredKeys(config).missingIn(config.cipher().keys());
                 if (!missing.isEmpty()) {
                     throw new MissingKeyException(String.join(" and ", missing), config.cipher());
                 }
@@ -438,8 +439,11 @@ final class LogFolder implements AutoCloseable {
     /** Snapshots that were sent or received stay until the next one is, also those from before the key. */
     private static void deleteExchanged(Path exchange, Snapshot latest) {
         try (Stream<Path> files = Files.walk(exchange)) {
-            for (Path file : files.filter(LogFolder::isSnapshot).filter(Files::isRegularFile).toList()) {
-                if (index(file) <= latest.base().index() && !Snapshot.keyOf(file).equals(latest.key())) {
+            for (Path file : files.filter(LogFolder::isSnapshot)
+                    .filter(Files::isRegularFile)
+                    .toList()) {
+                if (index(file) <= latest.base().index()
+                        && !Snapshot.keyOf(file).equals(latest.key())) {
                     Files.delete(file);
                 }
             }

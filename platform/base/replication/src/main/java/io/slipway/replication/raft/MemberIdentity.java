@@ -63,7 +63,17 @@ record MemberIdentity(
     /** A member that runs this version. */
     MemberIdentity(
             String cluster, String member, String folder, Stage stage, String founders, Map<String, String> folders) {
-        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST, Build.own(), "", StoredKeys.Report.NONE);
+        this(
+                cluster,
+                member,
+                folder,
+                stage,
+                founders,
+                folders,
+                FormatLevel.LATEST,
+                Build.own(),
+                "",
+                StoredKeys.Report.NONE);
     }
 
     MemberIdentity with(String url, StoredKeys.Report stored) {
@@ -117,7 +127,8 @@ record MemberIdentity(
             StoredKeys.Report keys = in.available() > 0
                     ? new StoredKeys.Report(in.readUTF(), List.of(in.readUTF().split(" ")))
                     : StoredKeys.Report.NONE;
-            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, door, keys);
+            return new MemberIdentity(
+                    cluster, member, folder, stage, founders, folders, latestLevel, build, door, keys);
         } catch (IOException e) {
             throw new IllegalArgumentException("a truncated member identity", e);
         }

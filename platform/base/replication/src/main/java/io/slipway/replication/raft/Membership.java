@@ -291,7 +291,12 @@ final class Membership {
 
     CompletableFuture<EncryptionStatus> encryption() {
         return CompletableFuture.supplyAsync(
-                () -> new KeyChange(config, pipeline, peers().stream().map(this::member).toList(), identity.get()).status(),
+                () -> new KeyChange(
+                                config,
+                                pipeline,
+                                peers().stream().map(this::member).toList(),
+                                identity.get())
+                        .status(),
                 Blocking.THREADS);
     }
 

@@ -391,7 +391,9 @@ public final class RaftLog implements ReplicatedLog {
 
     private CompletableFuture<byte[]> backup(Optional<LogCipher> cipher) {
         return CompletableFuture.supplyAsync(
-                () -> Backup.of(config.cluster(), pipeline.replay(), pipeline.key()).encode(cipher), admin);
+                () -> Backup.of(config.cluster(), pipeline.replay(), pipeline.key())
+                        .encode(cipher),
+                admin);
     }
 
     /** The same without the key of the log, for a caller that encrypts it in another way before it is stored. */

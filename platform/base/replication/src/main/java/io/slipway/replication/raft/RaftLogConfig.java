@@ -106,7 +106,16 @@ public record RaftLogConfig(
             boolean joining,
             long snapshotAfterBytes,
             Duration startTimeout) {
-        this(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, Optional.empty(), LogCipher.NONE);
+        this(
+                folder,
+                cluster,
+                self,
+                members,
+                joining,
+                snapshotAfterBytes,
+                startTimeout,
+                Optional.empty(),
+                LogCipher.NONE);
     }
 
     /** A single member without a port, with the defaults. */
@@ -131,7 +140,8 @@ public record RaftLogConfig(
 
     /** A copy with or without TLS. */
     public RaftLogConfig withTls(Optional<LogTls> spoken) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken, cipher);
+        return new RaftLogConfig(
+                folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken, cipher);
     }
 
     /** A copy with keys. */

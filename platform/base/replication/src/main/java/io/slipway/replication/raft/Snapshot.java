@@ -200,7 +200,8 @@ record Snapshot(Position base, SortedMap<String, State> states, String key) {
             InputStream stored = new BufferedInputStream(source.rewound());
             String key = keyOf(stored);
             if (!key.equals(StoredKeys.PLAIN)) {
-                return decrypt(cipher.decrypting(key, header(key), stored), file).withKey(key);
+                return decrypt(cipher.decrypting(key, header(key), stored), file)
+                        .withKey(key);
             }
             int format = check(source, size, file);
             DataInputStream in = new DataInputStream(new BufferedInputStream(source.rewound()));
@@ -241,8 +242,8 @@ record Snapshot(Position base, SortedMap<String, State> states, String key) {
         int format = in.readInt();
         if (format != FORMAT && format != FORMAT_WITH_RECORDS) {
             throw new LogException(
-                    "the snapshot " + file + " has format " + format + ", this version reads up to "
-                            + ENCRYPTED + "; start the version that wrote it",
+                    "the snapshot " + file + " has format " + format + ", this version reads up to " + ENCRYPTED
+                            + "; start the version that wrote it",
                     null);
         }
         byte[] part = new byte[PART_BYTES];

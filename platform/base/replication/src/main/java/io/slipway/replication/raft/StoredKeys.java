@@ -57,7 +57,9 @@ final class StoredKeys {
     List<String> missingIn(List<String> available) {
         Set<String> found = new TreeSet<>();
         scan(found); // the checks of the log report files that cannot be read
-        return found.stream().filter(key -> !key.equals(PLAIN) && !available.contains(key)).toList();
+        return found.stream()
+                .filter(key -> !key.equals(PLAIN) && !available.contains(key))
+                .toList();
     }
 
     /** Returns whether all files could be read. */
@@ -82,7 +84,8 @@ final class StoredKeys {
             LogEntryProto entry =
                     LogEntryProto.parseFrom(ByteBuffer.wrap(bytes, at.begin() + at.lengthBytes(), (int) at.length()));
             if (entry.hasStateMachineLogEntry()) {
-                found.add(Entry.keyOf(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()));
+                found.add(
+                        Entry.keyOf(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()));
             }
         }
     }

@@ -129,7 +129,8 @@ class RaftLogTest extends LogContract {
                 .join();
         await(both::isDone);
 
-        assertThat(Backup.decode(log.backup().join(), folder, LogCipher.NONE).index()).isEqualTo(before + 1);
+        assertThat(Backup.decode(log.backup().join(), folder, LogCipher.NONE).index())
+                .isEqualTo(before + 1);
     }
 
     private ListComponent started(RaftLog log) {

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param usedBytes of a volume, this can be more than its size
  * @param remedy how to give a volume more, for people; null unless tasks are stopped at its size
  */
-public record Space(String name, String task, long usedBytes, long sizeBytes, @Nullable String remedy) {
+public record Space(
+        String name,
+        String task,
+        long usedBytes,
+        long sizeBytes,
+        @Nullable String remedy) {
     private static final long RESERVE_MAX = 2L << 30;
 
     /** One whose size is not enforced. */

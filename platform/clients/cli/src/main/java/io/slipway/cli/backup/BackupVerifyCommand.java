@@ -4,12 +4,12 @@ import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.GivenKey;
 import io.slipway.backups.file.LogKeyUse;
+import io.slipway.backups.file.LogKeyring;
 import io.slipway.backups.file.OpenedBackup;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
-import io.slipway.backups.file.LogKeyring;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,12 +51,13 @@ final class BackupVerifyCommand extends BackupVerb {
 
     @Override
     void execute() {
-                String chosen = name.isEmpty() ? source.newest(this::client) : name;
+        String chosen = name.isEmpty() ? source.newest(this::client) : name;
         boolean local = !name.isEmpty()
                 && !source.isGiven()
                 && (Files.exists(Path.of(name)) || StoredBackup.parse(name, 0).isEmpty());
         Optional<Path> named = Optional.ofNullable(keyFile);
-        GivenKey key = local ? GivenKey.of(named, Path.of(name)) : new GivenKey(named.map(BackupKey::read), LogKeyring.NONE);
+        GivenKey key =
+                local ? GivenKey.of(named, Path.of(name)) : new GivenKey(named.map(BackupKey::read), LogKeyring.NONE);
         OpenedBackup backup = local
                 ? BackupFile.open(Path.of(name), key.backup())
                 : BackupFile.open(source.read(chosen, this::client), chosen, key.backup());

@@ -28,7 +28,9 @@ public final class Encrypting {
     public static String describe(LogEncryption status) {
         return status.key()
                 .map(key -> "The log is encrypted with the key " + key
-                        + (status.complete() ? " on all masters." : ", but:\n  " + String.join("\n  ", status.problems())))
+                        + (status.complete()
+                                ? " on all masters."
+                                : ", but:\n  " + String.join("\n  ", status.problems())))
                 .orElse("The log is not encrypted; see 'slipway install encrypt --help'.");
     }
 }

@@ -34,7 +34,8 @@ public final class FinishLimit {
         String end = ", and would be stopped after " + Format.duration(time) + " of the drain";
         return running.stream()
                 .filter(any -> !time.isZero())
-                .map(one -> one.json().with("stops_in_seconds", time.toSeconds()).with("text", one.text() + end))
+                .map(one ->
+                        one.json().with("stops_in_seconds", time.toSeconds()).with("text", one.text() + end))
                 .toList();
     }
 

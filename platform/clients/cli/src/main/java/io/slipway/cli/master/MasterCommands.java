@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
         name = "master",
         description = "Lists, adds and removes masters, finalizes upgrades, and encrypts their log.",
         mixinStandardHelpOptions = true,
-        subcommands = {MasterList.class, MasterAdd.class, MasterRemove.class, MasterFinalize.class, MasterEncrypt.class})
+        subcommands = {MasterList.class, MasterAdd.class, MasterRemove.class, MasterFinalize.class, MasterEncrypt.class
+        })
 public final class MasterCommands {
     /** Its subcommands by name. */
     public static final Map<String, Class<?>> BY_NAME = Map.of(

@@ -1,5 +1,6 @@
 package io.slipway.cli.master;
 
+import io.slipway.backups.file.LogKeyring;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.Encrypting;
 import io.slipway.cli.connection.ApiCommand;
@@ -7,7 +8,6 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.LogEncryption;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.id.Ids;
-import io.slipway.backups.file.LogKeyring;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,15 +50,17 @@ final class MasterEncrypt extends ApiCommand {
             addKey(keyFile);
             return;
         }
-        LogEncryption status =
-                statusOnly ? client().masters().encryption() : Encrypting.run(client().masters(), context().clock());
+        LogEncryption status = statusOnly
+                ? client().masters().encryption()
+                : Encrypting.run(client().masters(), context().clock());
         if (json()) {
             terminal().json(status.json());
         } else {
             terminal().line(Encrypting.describe(status));
         }
         if (!statusOnly) {
-            terminal().note("Earlier files of 'slipway backup FILE' and copies of the masters' homes stay as they are.");
+            terminal()
+                    .note("Earlier files of 'slipway backup FILE' and copies of the masters' homes stay as they are.");
         }
     }
 
@@ -69,8 +71,10 @@ final class MasterEncrypt extends ApiCommand {
         if (json()) {
             terminal().json(Json.object().with("file", file.toString()).with("key", key));
         } else {
-            terminal().line("Added the key " + key + " to " + file + ". Copy the file to the log-key-file of every master,"
-                    + " and keep a copy elsewhere. Then run 'slipway master encrypt'.");
+            terminal()
+                    .line("Added the key " + key + " to " + file
+                            + ". Copy the file to the log-key-file of every master,"
+                            + " and keep a copy elsewhere. Then run 'slipway master encrypt'.");
         }
     }
 }

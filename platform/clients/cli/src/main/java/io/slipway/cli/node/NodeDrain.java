@@ -126,7 +126,10 @@ final class NodeDrain extends ApiCommand {
                         finishLimit.value());
         if (wait != null) {
             boolean usual = "".equals(waitFor)
-                    && !Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption("--timeout");
+                    && !Objects.requireNonNull(spec)
+                            .commandLine()
+                            .getParseResult()
+                            .hasMatchedOption("--timeout");
             new Poller(context())
                     .until(
                             "node " + NodeLookup.name(node) + " to drain",
@@ -168,7 +171,9 @@ final class NodeDrain extends ApiCommand {
     }
 
     private Optional<Node> find(String id) {
-        return client().nodes().list().stream().filter(one -> one.id().equals(id)).findFirst();
+        return client().nodes().list().stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst();
     }
 
     private static Duration limit(String text) {

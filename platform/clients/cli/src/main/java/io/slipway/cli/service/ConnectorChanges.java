@@ -193,8 +193,9 @@ final class ConnectorChanges {
 
         @Override
         void apply(Connectors connectors, String name) {
-            context().warn("a new snapshot has no record of rows that were deleted since the connector last read,"
-                    + " so its consumers keep those.");
+            context()
+                    .warn("a new snapshot has no record of rows that were deleted since the connector last read,"
+                            + " so its consumers keep those.");
             consent.require(
                     context(), () -> "Let the connector " + name + " copy everything again?", "nothing was changed");
             connectors.stop(name);

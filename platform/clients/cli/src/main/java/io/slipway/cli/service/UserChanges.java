@@ -187,8 +187,9 @@ final class UserChanges {
         }
 
         private void warn(String user, String path) {
-            context().warn("new connections of " + user + " fail until its clients have the new password;"
-                    + " 'slipway secret restart " + path + "' restarts the apps that use that secret.");
+            context()
+                    .warn("new connections of " + user + " fail until its clients have the new password;"
+                            + " 'slipway secret restart " + path + "' restarts the apps that use that secret.");
         }
     }
 

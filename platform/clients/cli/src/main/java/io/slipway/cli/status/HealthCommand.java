@@ -1,11 +1,13 @@
 package io.slipway.cli.status;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.GapReport;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Health;
+import io.slipway.client.Production;
 import io.slipway.runtime.text.Format;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +20,14 @@ import picocli.CommandLine.Option;
         description = "Shows the health of the nodes, and all problems with their cause and the next command.",
         footer = {
             "%nExit codes: 0 nothing is wrong, or there are only warnings; 1 a critical problem or an unhealthy node.",
+            "With --production: 0 no gap is open; 1 at least one is.",
             "%nExamples:",
             "  slipway health",
             "  slipway health --units    show every component of every node",
             "  slipway health --nodes    only the nodes count, whatever apps and jobs do",
-            "  slipway health --json     print the report in the format of DC/OS, and the problems"
+            "  slipway health --json     print the report in the format of DC/OS, and the problems",
+            "  slipway health --production",
+            "  slipway health --production --accept one-master --reason 'staging may be down for a day'"
         })
 public final class HealthCommand extends ApiCommand {
     @Option(names = "--units", description = "Show every component of every node.")
@@ -31,6 +36,21 @@ public final class HealthCommand extends ApiCommand {
     @Option(names = "--nodes", description = "Leave out the list of problems: only unhealthy nodes give exit code 1.")
     private boolean nodesOnly;
 
+    @Option(
+            names = "--production",
+            description =
+                    "List what the cluster lacks for production instead, each gap with the command that closes it.")
+    private boolean production;
+
+    @Option(names = "--accept", paramLabel = "GAP", description = "Accept this gap. Repeatable; needs --reason.")
+    private List<String> accepted = List.of();
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why the accepted gaps may stay.")
+    private String reason = "";
+
+    @Option(names = "--reopen", paramLabel = "GAP", description = "Take the acceptance of this gap back. Repeatable.")
+    private List<String> reopened = List.of();
+
     /** @param context the environment of the command */
     public HealthCommand(Context context) {
         super(context);
@@ -38,6 +58,13 @@ public final class HealthCommand extends ApiCommand {
 
     @Override
     protected void run() {
+        if (accepted.isEmpty() != reason.isEmpty()) {
+            throw CommandException.usage("--accept and --reason have to be used together");
+        }
+        if (production || !accepted.isEmpty() || !reopened.isEmpty()) {
+            production();
+            return;
+        }
         Health health = client().health();
         ProblemLines problems = nodesOnly ? new ProblemLines(Optional.empty()) : ProblemLines.of(client());
         if (json()) {
@@ -56,6 +83,27 @@ public final class HealthCommand extends ApiCommand {
         }
         if (problems.critical() > 0) {
             throw new CommandException("the cluster has " + Format.count(problems.critical(), "critical problem"));
+        }
+    }
+
+    /** A run that accepts or reopens gaps succeeds, whatever else is open. */
+    private void production() {
+        if (units || nodesOnly) {
+            throw CommandException.usage("--units and --nodes cannot be used with --production");
+        }
+        Production gaps = client().production();
+        accepted.forEach(gap -> gaps.accept(gap, reason));
+        reopened.forEach(gaps::reopen);
+        GapReport report = new GapReport(ProblemLines.ifServed(gaps::gaps)
+                .orElseThrow(() -> new CommandException(
+                        "the cluster does not show its gaps; that needs any role, and masters of 0.4.0 or later")));
+        if (json()) {
+            terminal().json(report.json());
+        } else {
+            report.print(terminal());
+        }
+        if (report.open() > 0 && accepted.isEmpty() && reopened.isEmpty()) {
+            throw new CommandException("the cluster has " + Format.count(report.open(), "open gap"));
         }
     }
 

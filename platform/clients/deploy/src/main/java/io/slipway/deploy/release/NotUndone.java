@@ -40,20 +40,25 @@ record NotUndone(SlipwayClient client) {
     private static Stream<String> jobs(List<Release> releases, Json app, Instant time) {
         String id = app.get("id").text("");
         return releases.stream()
-                .filter(one -> one.newVersion(id).map(Instant::parse).filter(time::isBefore).isPresent())
+                .filter(one -> one.newVersion(id)
+                        .map(Instant::parse)
+                        .filter(time::isBefore)
+                        .isPresent())
                 .flatMap(NotUndone::jobs);
     }
 
     private Stream<String> secrets(Json app, Instant time) {
         return app.get("secrets").fields().values().stream()
-                .flatMap(secret -> client.secrets().describe(secret.get("source").text("")).stream())
+                .flatMap(
+                        secret -> client.secrets().describe(secret.get("source").text("")).stream())
                 .flatMap(secret -> changed(secret, time));
     }
 
     private static Stream<String> changed(Secret secret, Instant time) {
         Secret.Version now = secret.versions().get(0);
         return secret.versions().stream()
-                .filter(one -> one.created().isEmpty() || !Instant.parse(one.created()).isAfter(time))
+                .filter(one ->
+                        one.created().isEmpty() || !Instant.parse(one.created()).isAfter(time))
                 .findFirst()
                 .map(then -> Stream.of(then)
                         .filter(one -> origin(one) != origin(now))

@@ -52,7 +52,9 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
     }
 
     private void warn(List<Json> earlier) {
-        new NotUndone(releaser.client()).before(earlier).forEach(line -> releaser.caller().warn(line + "."));
+        new NotUndone(releaser.client())
+                .before(earlier)
+                .forEach(line -> releaser.caller().warn(line + "."));
     }
 
     private Json earlier(App app) {

@@ -20,9 +20,11 @@ class PlainPasswordsTest {
         "CACHE_BYPASS, /admin, false"
     })
     void namesPasswordsWithoutTheirValues(String name, String value, boolean warns) {
-        Json app = Json.object().with("id", "/shop/db").with("env", Json.object().with(name, value));
+        Json app =
+                Json.object().with("id", "/shop/db").with("env", Json.object().with(name, value));
         for (String field : List.of("apps", "releaseJobs")) {
-            String warning = PlainPasswords.in(Json.object().with(field, Json.array(List.of(app)))).orElse("");
+            String warning = PlainPasswords.in(Json.object().with(field, Json.array(List.of(app))))
+                    .orElse("");
 
             assertThat(warning.contains(name + " of /shop/db")).isEqualTo(warns);
             assertThat(warning).doesNotContain(value);

@@ -231,4 +231,9 @@ public final class Enforcement {
     private void log(Identity who, String path, String change) {
         context.events().log("policy-changed", "path", path, "change", change, "who", who.name());
     }
+
+    /** Whether all that is deployed at this path has to obey a policy while they are enforced. */
+    public boolean confines(PathId path) {
+        return judge().confines(path);
+    }
 }

@@ -163,7 +163,8 @@ final class UsersApi {
     }
 
     private CompletableFuture<HttpResponse> revoke(HttpRequest request, String uid) {
-        Grant grant = new GrantRow(request.query().first("role"), request.query().first("path")).parsed();
+        Grant grant =
+                new GrantRow(request.query().first("role"), request.query().first("path")).parsed();
         return losing(uid, false, any -> directory.revoke(uid, grant));
     }
 
@@ -176,7 +177,8 @@ final class UsersApi {
             List<Grant> left = removed ? List.of() : secretRoles(user);
             return HttpResponse.empty(204)
                     .withWarnings(before.stream()
-                            .filter(was -> left.stream().noneMatch(is -> was.path().isWithin(is.path())))
+                            .filter(was ->
+                                    left.stream().noneMatch(is -> was.path().isWithin(is.path())))
                             .map(was -> uid + " could read the secrets below " + was.path()
                                     + (was.role() == Role.DEVELOPER ? "" : ", and may have tokens of its CI accounts")
                                     + ". Change them; 'slipway secret list' shows the secrets")

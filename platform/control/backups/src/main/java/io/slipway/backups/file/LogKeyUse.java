@@ -38,7 +38,8 @@ public record LogKeyUse(Optional<String> key, boolean needed) {
     public static boolean isNeededBy(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] magic = in.readNBytes(Long.BYTES);
-            return BackupFile.magic(magic) == BackupFile.PLAIN_MAGIC && of(Files.readAllBytes(file)).needed();
+            return BackupFile.magic(magic) == BackupFile.PLAIN_MAGIC
+                    && of(Files.readAllBytes(file)).needed();
         } catch (IOException e) {
             throw new BackupException("cannot read the backup " + file, e);
         }

@@ -59,7 +59,8 @@ class EncryptedLogTest {
     }
 
     private void found(int size) {
-        IntStream.rangeClosed(1, size).forEach(id -> members.add(new Member("m" + id, "127.0.0.1", size == 1 ? 0 : Ports.free())));
+        IntStream.rangeClosed(1, size)
+                .forEach(id -> members.add(new Member("m" + id, "127.0.0.1", size == 1 ? 0 : Ports.free())));
         members.forEach(member -> keys.write(keyFile(member.id())));
         members.forEach(member -> start(member.id()));
     }
@@ -70,7 +71,8 @@ class EncryptedLogTest {
 
     private RaftLogConfig withKeys(RaftLogConfig config) {
         Path file = keyFile(config.self());
-        return config.withSnapshotAfterBytes(snapshotAfterBytes).withCipher(new TinkLogCipher(() -> LogKeyring.read(file), "the file " + file));
+        return config.withSnapshotAfterBytes(snapshotAfterBytes)
+                .withCipher(new TinkLogCipher(() -> LogKeyring.read(file), "the file " + file));
     }
 
     private Running start(String id) {
@@ -95,12 +97,18 @@ class EncryptedLogTest {
 
     private Running leader() {
         Await.until("a leader", () -> running.values().stream().anyMatch(one -> one.list.term() >= 0));
-        return running.values().stream().filter(one -> one.list.term() >= 0).findFirst().orElseThrow();
+        return running.values().stream()
+                .filter(one -> one.list.term() >= 0)
+                .findFirst()
+                .orElseThrow();
     }
 
     private String follower() {
         Running leader = leader();
-        return running.keySet().stream().filter(id -> !leader.equals(running.get(id))).findFirst().orElseThrow();
+        return running.keySet().stream()
+                .filter(id -> !leader.equals(running.get(id)))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void write(String line) {
@@ -109,7 +117,9 @@ class EncryptedLogTest {
     }
 
     private void awaitEverywhere(String line) {
-        Await.until(line + " on all members", () -> running.values().stream().allMatch(one -> one.list.lines().contains(line)));
+        Await.until(
+                line + " on all members",
+                () -> running.values().stream().allMatch(one -> one.list.lines().contains(line)));
     }
 
     private String addKey() {
@@ -119,7 +129,9 @@ class EncryptedLogTest {
     }
 
     private void awaitComplete() {
-        Await.until("all members to drop their earlier files", () -> leader().log.encryption().join().complete());
+        Await.until(
+                "all members to drop their earlier files",
+                () -> leader().log.encryption().join().complete());
     }
 
     private static Map<Path, String> files(Path below) throws IOException {
@@ -129,7 +141,8 @@ class EncryptedLogTest {
                 contents.put(file, Files.readString(file, StandardCharsets.ISO_8859_1));
             }
         } catch (NoSuchFileException | UncheckedIOException e) {
-            if (!(e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException) || !Files.exists(below)) {
+            if (!(e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException)
+                    || !Files.exists(below)) {
                 throw e;
             }
             return files(below); // a running member has renamed or deleted one
@@ -138,7 +151,10 @@ class EncryptedLogTest {
     }
 
     private List<String> filesWith(String text) throws IOException {
-        return files(folder).entrySet().stream().filter(file -> file.getValue().contains(text)).map(file -> folder.relativize(file.getKey()).toString()).toList();
+        return files(folder).entrySet().stream()
+                .filter(file -> file.getValue().contains(text))
+                .map(file -> folder.relativize(file.getKey()).toString())
+                .toList();
     }
 
     private Path backUp(String name) throws IOException {
@@ -159,13 +175,18 @@ class EncryptedLogTest {
             });
         }
         stopAll();
-        assertThat(filesWith(MARKER)).contains("before.backup").filteredOn(file -> file.contains("/log_")).hasSizeGreaterThanOrEqualTo(size);
+        assertThat(filesWith(MARKER))
+                .contains("before.backup")
+                .filteredOn(file -> file.contains("/log_"))
+                .hasSizeGreaterThanOrEqualTo(size);
         Files.delete(before);
         snapshotAfterBytes = 8 << 20;
         String key = addKey();
         members.forEach(member -> start(member.id()));
         write(MARKER + " in the open segment");
-        assertThat(leader().log.encryptionKey()).as("a key alone switches nothing").isEmpty();
+        assertThat(leader().log.encryptionKey())
+                .as("a key alone switches nothing")
+                .isEmpty();
 
         leader().log.encrypt().join();
         awaitComplete();
@@ -202,14 +223,16 @@ class EncryptedLogTest {
         awaitComplete();
 
         stopAll();
-        members.forEach(member -> LogKeyring.parse(keys.text().replace(first.text(), ""), "new").write(keyFile(member.id())));
+        members.forEach(member ->
+                LogKeyring.parse(keys.text().replace(first.text(), ""), "new").write(keyFile(member.id())));
         assertThat(filesWith(first.newest().orElseThrow())).containsExactly("earlier.backup");
         members.forEach(member -> start(member.id()));
         awaitEverywhere(written.get(written.size() - 1));
         assertThat(leader().list.lines()).hasSizeGreaterThan(2).isEqualTo(written);
 
         RaftLogConfig restored = RaftLogConfig.single(folder.resolve("restored"));
-        assertThatThrownBy(() -> RaftLog.restore(earlier, withKeys(restored))).hasMessageContaining(first.newest().orElseThrow());
+        assertThatThrownBy(() -> RaftLog.restore(earlier, withKeys(restored)))
+                .hasMessageContaining(first.newest().orElseThrow());
         assertThat(restored.folder()).doesNotExist();
         keys.write(keyFile("1"));
         RaftLog.restore(earlier, withKeys(restored));
@@ -227,7 +250,8 @@ class EncryptedLogTest {
         String key = addKey();
         String other = follower();
         Files.delete(keyFile(other));
-        assertThatThrownBy(leader().log.encrypt()::join).hasMessageContainingAll("'" + other + "'", "lacks the key " + key);
+        assertThatThrownBy(leader().log.encrypt()::join)
+                .hasMessageContainingAll("'" + other + "'", "lacks the key " + key);
         stop(other);
         assertThatThrownBy(leader().log.encrypt()::join).hasMessageContainingAll("'" + other + "'", "does not answer");
         assertThat(leader().log.encryptionKey()).isEmpty();
@@ -241,10 +265,12 @@ class EncryptedLogTest {
         String down = follower();
         Running leader = leader();
         CompletableFuture<Void> switched = leader.log.encrypt();
-        Await.until("the first encrypted entry", () -> leader.log.encryptionKey().isPresent());
+        Await.until(
+                "the first encrypted entry", () -> leader.log.encryptionKey().isPresent());
         stop(down);
         switched.join();
-        Await.until("the others", () -> leader.log.encryption().join().problems().size() == 1);
+        Await.until(
+                "the others", () -> leader.log.encryption().join().problems().size() == 1);
         assertThat(leader.log.encryption().join().complete()).isFalse();
         assertThat(filesWith(MARKER)).isNotEmpty().allMatch(file -> file.startsWith(down + "/"));
 
@@ -253,7 +279,8 @@ class EncryptedLogTest {
 
         awaitEverywhere(MARKER);
         assertThat(filesWith(MARKER)).isEmpty();
-        assertThat(Objects.requireNonNull(running.get(down)).log.encryptionKey()).contains(key);
+        assertThat(Objects.requireNonNull(running.get(down)).log.encryptionKey())
+                .contains(key);
     }
 
     @Test
@@ -302,7 +329,8 @@ class EncryptedLogTest {
         Map<Path, String> before = files(folder.resolve("m1"));
 
         Files.delete(keyFile("m1"));
-        assertThatThrownBy(() -> start("m1")).hasMessageContainingAll("encrypted with the key " + key, "m1.key has no key");
+        assertThatThrownBy(() -> start("m1"))
+                .hasMessageContainingAll("encrypted with the key " + key, "m1.key has no key");
         stopAll();
         LogKeyring.NONE.withNew(Ids.secure()).write(keyFile("m1"));
         assertThatThrownBy(() -> start("m1")).hasMessageContainingAll("encrypted with the key " + key, "has only");
@@ -342,7 +370,10 @@ class EncryptedLogTest {
     }
 
     private List<Path> snapshots() {
-        return Stream.of(Objects.requireNonNull(folder.resolve("m1").toFile().list())).filter(name -> name.matches("snapshot-\\d+")).map(folder.resolve("m1")::resolve).toList();
+        return Stream.of(Objects.requireNonNull(folder.resolve("m1").toFile().list()))
+                .filter(name -> name.matches("snapshot-\\d+"))
+                .map(folder.resolve("m1")::resolve)
+                .toList();
     }
 
     @Test
@@ -350,6 +381,8 @@ class EncryptedLogTest {
         addKey();
         String text = "# ours\n" + keys.text().replace("\n", "\r\n");
         assertThat(LogKeyring.parse(text, "f").ids()).isEqualTo(keys.ids());
-        assertThatThrownBy(() -> LogKeyring.parse(text.replaceFirst(".\r", ""), "f")).hasMessageContaining("line 2 of f").hasMessageNotContaining(keys.text().substring(30, 50));
+        assertThatThrownBy(() -> LogKeyring.parse(text.replaceFirst(".\r", ""), "f"))
+                .hasMessageContaining("line 2 of f")
+                .hasMessageNotContaining(keys.text().substring(30, 50));
     }
 }

@@ -105,8 +105,7 @@ public final class DrainPace {
         List<Ref> kills = new ArrayList<>();
         for (Candidate task : tasks) {
             Ending ending = endings.get(task.ref());
-            boolean due =
-                    ending == null ? mayEnd(task, nowNanos) : nowNanos - ending.toldNanos() >= REPEAT.toNanos();
+            boolean due = ending == null ? mayEnd(task, nowNanos) : nowNanos - ending.toldNanos() >= REPEAT.toNanos();
             if (due) {
                 Ending next = new Ending(task.work(), ending == null ? nowNanos : ending.firstNanos(), nowNanos);
                 endings.put(task.ref(), finishBy.containsKey(task.ref()) ? replaced(next) : next);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param name for people
  * @param stopsIn the time until a drain stops it; null unless one is waiting for it
  */
-public record Finishing(TaskId task, String name, Duration age, @Nullable Duration stopsIn) {
+public record Finishing(
+        TaskId task, String name, Duration age, @Nullable Duration stopsIn) {
     /** Empty for a task that has ended, or runs until it is stopped. */
     public static Optional<Finishing> of(Task task, Instant now, @Nullable Duration stopsIn) {
         return name(task.info()).filter(any -> !task.state().terminal()).map(name -> {
@@ -34,7 +35,8 @@ public record Finishing(TaskId task, String name, Duration age, @Nullable Durati
     private static Optional<String> name(TaskInfo task) {
         Map<String, String> variables = task.command().environment();
         if (variables.containsKey("SLIPWAY_JOB_RUN")) {
-            return Optional.of("run " + variables.get("SLIPWAY_JOB_RUN") + " of job " + variables.get("SLIPWAY_JOB_ID"));
+            return Optional.of(
+                    "run " + variables.get("SLIPWAY_JOB_RUN") + " of job " + variables.get("SLIPWAY_JOB_ID"));
         }
         return Optional.ofNullable(task.labels().get(TaskInfo.BUILD_AGENT_LABEL))
                 .map(controller -> "build agent " + task.name() + " of " + controller)

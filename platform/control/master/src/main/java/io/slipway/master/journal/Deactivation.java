@@ -34,8 +34,9 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
             @Nullable Duration deadline,
             int maxParallel,
             Duration spent,
+
             @Since(level = Drain.FINISH_LEVEL, feature = "a drain that waits for builds and jobs") @Nullable
-                    Duration finishLimit) {
+            Duration finishLimit) {
         /** The first format level that stores {@code finishLimit}. */
         public static final int FINISH_LEVEL = 4;
 

@@ -37,7 +37,8 @@ class RegistryTest {
             Map.of());
     private static final Instant THEN = Instant.parse("2026-01-01T00:00:00.123Z");
     private static final Deactivation DRAINED = new Deactivation(
-            new Deactivation.Drain(THEN, Duration.ofSeconds(3), true, Duration.ofMinutes(5), 7, Duration.ofSeconds(61), null),
+            new Deactivation.Drain(
+                    THEN, Duration.ofSeconds(3), true, Duration.ofMinutes(5), 7, Duration.ofSeconds(61), null),
             true);
     private static final Quota QUOTA = new Quota(
             Map.of("cpus", new Value.Scalar(1_500)),

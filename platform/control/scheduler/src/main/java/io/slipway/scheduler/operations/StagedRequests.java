@@ -120,8 +120,8 @@ final class StagedRequests {
         if (policy.strategy() == ReleasePolicy.Strategy.CANARY) {
             changes.apps().stream()
                     .filter(StagedRequests::restarts)
-                    .filter(app -> ProxyKind.of(Objects.requireNonNull(app.after()))
-                            .contains(ProxyKind.VIP))
+                    .filter(app ->
+                            ProxyKind.of(Objects.requireNonNull(app.after())).contains(ProxyKind.VIP))
                     .forEach(app -> remarks.add(new Warning(
                             WarningCode.OTHER,
                             "the virtual IP of " + app.id() + " divides only new connections, so clients that stay"

@@ -50,8 +50,11 @@ class WarningWatchTest {
 
     @Test
     void cassandraIsAskedWithoutTheLabel() {
-        assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "cassandra"))).isTrue();
-        assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "cassandra", "SLIPWAY_SERVICE_WARNINGS", "false"))).isFalse();
+        assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "cassandra")))
+                .isTrue();
+        assertThat(WarningWatch.isWatched(
+                        Map.of("DCOS_PACKAGE_NAME", "cassandra", "SLIPWAY_SERVICE_WARNINGS", "false")))
+                .isFalse();
         assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "edge"))).isFalse();
     }
 }

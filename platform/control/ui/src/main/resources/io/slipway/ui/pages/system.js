@@ -9,6 +9,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Backups } from '../parts/backups.js';
 import { Address, Card, Facts, Heading, Loaded, Note, Status, Tabs, Time } from '../parts/basics.js';
 import { EventList } from '../parts/events.js';
+import { Production } from '../parts/production.js';
 import { List, Table, useList } from '../parts/table.js';
 
 const JOIN_TOKENS = '/system/v1/join-tokens';
@@ -101,8 +102,10 @@ const Health = () => html`
 
 const Events = ({ query }) => html`<${Card}><${EventList} older=${query.older} /><//>`;
 
-const TABS = [['', 'Cluster', Cluster], ['health', 'Health', Health], ['events', 'Events', Events], ['backups', 'Backups', Backups]]
-  .map(([id, name, View]) => ({ id, name, View, to: `/ui/system/${id}` }));
+const TABS = [
+  ['', 'Cluster', Cluster], ['health', 'Health', Health], ['production', 'Production', Production], ['events', 'Events', Events],
+  ['backups', 'Backups', Backups],
+].map(([id, name, View]) => ({ id, name, View, to: `/ui/system/${id}` }));
 
 export function Page({ parts: [id], query }) {
   const tab = TABS.find(one => one.id === id) ?? TABS[0];

@@ -161,6 +161,11 @@ public final class VolumeBackups {
                         .toList();
     }
 
+    /** Returns the address of the schedule's location; empty while there is none. */
+    public Optional<String> location() {
+        return cluster.get().map(schedule -> schedule.location().address());
+    }
+
     /** Returns the time of the last good backup of the volume with this origin. */
     public Optional<Instant> lastBackup(String origin) {
         return core.lastGood(origin).map(BackupCalls.Snapshot::time);

@@ -133,7 +133,8 @@ final class PackageKind extends ObjectKind {
         }
         Json rendered = rendered(step);
         if (step.action() == Step.Action.CREATE) {
-            OpenPackage.warning(step.after().get("package").text(""), step.after().get(OPTIONS))
+            OpenPackage.warning(
+                            step.after().get("package").text(""), step.after().get(OPTIONS))
                     .ifPresent(warning -> cluster.warn(object.placed(warning)));
         }
         if (dropsOptions(step)) {

@@ -110,7 +110,12 @@ public final class DriverTask {
 
     private static Map<String, String> labels(ServiceAddress service, Driver driver) {
         Map<String, String> labels = new HashMap<>(Map.of(
-                TaskInfo.JDK_LABEL, ExecutorTask.jdk(service), TaskInfo.DOOR_LABEL, "agent", "SPARK_DRIVER", driver.id()));
+                TaskInfo.JDK_LABEL,
+                ExecutorTask.jdk(service),
+                TaskInfo.DOOR_LABEL,
+                "agent",
+                "SPARK_DRIVER",
+                driver.id()));
         if (!driver.submission().supervised()) { // else it starts again elsewhere, and may never end
             labels.put(TaskInfo.FINISHES_LABEL, "Spark driver " + driver.id());
         }

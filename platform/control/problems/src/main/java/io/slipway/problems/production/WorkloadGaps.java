@@ -1,0 +1,183 @@
+package io.slipway.problems.production;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.problems.production.ClusterFacts.Data;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/** Finds the gaps of single apps, pods, packages and volumes. Pure. */
+final class WorkloadGaps {
+    static final String READ_BACK = "slipway backup read-back";
+
+    /** Packages whose nodes have copies of each other's data. They warn themselves of data with one replica. */
+    private static final Set<String> REPLICATED = Set.of("cassandra", "kafka", "postgresql");
+
+    /** The packages that can run without a login, with the options that give them one. The first is advised. */
+    private static final Map<String, List<String>> LOGINS = Map.of(
+            "cassandra", List.of("security.login=true"),
+            "timeseries", List.of("security.login=true"),
+            "monitoring", List.of("security.login=true"),
+            "kafka", List.of("security.login=true", "security.admin-password=SECRET"),
+            "registry", List.of("security.users=SECRET", "security.teams=true"),
+            "spark", List.of("service.token=SECRET"),
+            "kairosdb", List.of());
+
+    private WorkloadGaps() {}
+
+    /** One for each app or shared volume, by its worst volume. */
+    static List<Gap> ofData(ClusterFacts facts) {
+        Map<String, RunSpec> specs = new HashMap<>();
+        facts.specs().forEach(spec -> specs.put(spec.id().toString(), spec));
+        Map<String, Data> worst = new TreeMap<>();
+        facts.data()
+                .forEach(data ->
+                        worst.merge(data.name(), data, BinaryOperator.minBy(Comparator.comparing(Data::protection))));
+        return worst.values().stream()
+                .flatMap(data -> ofData(facts, data, Optional.ofNullable(specs.get(data.app()))).stream()
+                        .map(gap ->
+                                gap.next().isEmpty() ? gap.named(data.name()).toAccept() : gap.named(data.name())))
+                .toList();
+    }
+
+    private static Optional<Gap> ofData(ClusterFacts facts, Data data, Optional<RunSpec> spec) {
+        String app = data.app();
+        String kind = "unprotected-data";
+        String cause = "its data has neither a replica nor a backup";
+        Gap gap = switch (data.protection()) {
+            case READ_BACK -> null;
+            case UNREAD -> Gap.of("backup-unread", app, "its backup was never read back", READ_BACK);
+            case OUT_OF_REACH ->
+                Gap.of(
+                        kind,
+                        app,
+                        "its host path or external volume gets no backups; use a persistent volume instead, or back"
+                                + " it up yourself",
+                        "");
+            case SWITCHED_OFF ->
+                Gap.of(
+                        kind,
+                        app,
+                        cause + ", because its definition switches backups off",
+                        spec.filter(one -> !packageOf(one).isEmpty())
+                                .map(WorkloadGaps::update)
+                                .orElse("slipway deploy -f FILE"));
+            case NO_BACKUP ->
+                Gap.of(
+                        kind,
+                        app,
+                        cause,
+                        facts.backups().volumes() ? "slipway backup run" : ClusterGaps.schedule(facts) + " --volumes");
+        };
+        boolean copied = data.ownBackups()
+                || spec.filter(one -> REPLICATED.contains(packageOf(one)) && one.instances() > 1)
+                        .isPresent();
+        return Optional.ofNullable(gap).filter(one -> !copied || !one.kind().equals(kind));
+    }
+
+    /** Stopped apps have none. The apps of one package or top-level path share theirs. */
+    static List<Gap> ofApps(ClusterFacts facts) {
+        Map<String, Gap> found = new TreeMap<>();
+        for (RunSpec spec : facts.specs()) {
+            if (spec.instances() > 0) {
+                Stream.of(edge(spec), healthCheck(spec), login(spec), confinement(facts, spec))
+                        .flatMap(Optional::stream)
+                        .forEach(gap -> found.putIfAbsent(gap.id(), gap));
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static Optional<Gap> edge(RunSpec spec) {
+        return Optional.of(spec)
+                .filter(one -> packageOf(one).equals("edge") && one.instances() == 1)
+                .map(one -> Gap.of(
+                        "one-edge",
+                        installation(one),
+                        "all public traffic stops when its only instance or that host does; each instance needs a host",
+                        update(one) + " --set node.count=2 --set node.minimum-health-capacity=0.5"));
+    }
+
+    private static Optional<Gap> healthCheck(RunSpec spec) {
+        if (!spec.isBalanced() || spec.hasHealthChecks()) {
+            return Optional.empty();
+        }
+        String id = spec.id().toString();
+        return Optional.of(Gap.of(
+                "no-health-check",
+                id,
+                "it is public and has no health check, so requests reach instances that start or hang",
+                spec instanceof AppDefinition ? "slipway app update " + id + " health=/" : "slipway deploy -f FILE"));
+    }
+
+    private static Optional<Gap> login(RunSpec spec) {
+        String name = packageOf(spec);
+        List<String> options = LOGINS.get(name);
+        if (options == null || options.stream().anyMatch(option -> isSet(spec, option))) {
+            return Optional.empty();
+        }
+        String id = installation(spec);
+        String cause = "whoever reaches its port can use it and its data";
+        if (options.isEmpty()) {
+            return Optional.of(Gap.of("no-login", id, cause + ", and it cannot have a login", "")
+                    .toAccept());
+        }
+        String set = " --set " + options.get(0);
+        return Optional.of(
+                name.equals("kafka")
+                        ? Gap.of(
+                                "no-login",
+                                id,
+                                cause + "; only a new installation can have a login",
+                                "slipway package install kafka --set service.name=NAME" + set)
+                        : Gap.of("no-login", id, cause, update(spec) + set));
+    }
+
+    private static Optional<Gap> confinement(ClusterFacts facts, RunSpec spec) {
+        if (!facts.masters().secured()
+                || spec.labels().containsKey("SLIPWAY_CONFINED")
+                || !facts.unconfined().test(spec.id())) {
+            return Optional.empty();
+        }
+        String top = "/" + spec.id().toString().split("/", -1)[1];
+        return Optional.of(Gap.of(
+                "unconfined",
+                top,
+                "it belongs to no team, so its tasks can run as root and control their agents",
+                "slipway policy deny " + top + " unconfined"));
+    }
+
+    private static String packageOf(RunSpec spec) {
+        return spec.labels().getOrDefault("DCOS_PACKAGE_NAME", "");
+    }
+
+    private static String installation(RunSpec spec) {
+        return spec.labels().getOrDefault("SLIPWAY_PACKAGE_GROUP", spec.id().toString());
+    }
+
+    private static String update(RunSpec spec) {
+        return "slipway package update " + packageOf(spec) + " --app-id " + installation(spec);
+    }
+
+    /** Options that cannot be read count as not set. */
+    private static boolean isSet(RunSpec spec, String option) {
+        try {
+            JsonNode value = Json.parse(
+                            Base64.getDecoder().decode(spec.labels().getOrDefault("DCOS_PACKAGE_OPTIONS", "")))
+                    .at("/" + option.replaceFirst("=.*", "").replace('.', '/'));
+            return value.isBoolean() ? value.booleanValue() : !value.asText("").isEmpty();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}
