@@ -239,10 +239,8 @@ class InstallProductionTest {
                                         !host.equals(outside) || file.matches("/var/control|/srv/s3/backups/.*")))
                         .as(host.name())
                         .containsExactly("/var/control"));
-        assertThat(run("slipway backup state.backup; grep -rlaF " + MARKER
-                        + " state.backup cluster cluster.yaml .slipway-install s3.txt 2>&1"))
-                .endsWith("\ns3.txt\n")
-                .doesNotContain("\ncluster", "\nstate.backup\n", "\n.slipway-install");
+        run("slipway backup state.backup");
+        assertThat(run("grep -rlaF " + MARKER + " .").lines()).containsExactly("./s3.txt");
     }
 
     private void allHostsAreLost() {
