@@ -81,7 +81,11 @@ class QueriesTest {
     void answersSmallQueriesWhileLargeOnesTakeTurns() {
         List<CompletableFuture<HttpResponse<String>>> answers = large(30);
 
-        assertThat(post("/api/v1/query").join().statusCode()).isEqualTo(200);
+        // Some may just have been given a place for small ones, which they only leave as time passes.
+        var small = post("/api/v1/query");
+        Await.until("the answer to the small query", () -> nowMs.addAndGet(500) > 0 && small.isDone());
+        assertThat(small.join().statusCode()).isEqualTo(200);
+        assertThat(answers).noneMatch(CompletableFuture::isDone);
 
         finish = true;
         assertThat(answers).extracting(answer -> answer.join().body()).containsOnly("[\"/api/v1/query\",\"b\"]");
