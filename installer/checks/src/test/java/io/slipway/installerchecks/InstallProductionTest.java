@@ -245,7 +245,8 @@ class InstallProductionTest {
 
     private void allHostsAreLost() {
         run(
-                "slipway backup run && mv cluster/.private/backup.key . && cp .slipway-install/slipway/admin-password password && rm -r .slipway-install cluster.yaml cluster/* .config");
+                "slipway backup run && mv cluster/.private/backup.key . && cp .slipway-install/slipway/admin-password password");
+        run("rm -r .slipway-install cluster.yaml cluster .config");
         hosts.forEach(TestHost::powerOff);
         hosts = boot("n1", "n2", "n3");
         String all = hosts.stream().map(TestHost::address).collect(Collectors.joining(","));

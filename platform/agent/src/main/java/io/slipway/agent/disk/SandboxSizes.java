@@ -33,7 +33,7 @@ public record SandboxSizes(FolderSizes sizes, Checkpoints checkpoints, long logB
             // Rotation lags behind, but it does not let the files grow without end.
             long output = logs.stream().mapToLong(log -> log.toFile().length()).sum();
             return Math.max(0, size.bytes() - fetched(record, size.bytes()))
-                    + Math.max(0, output - Math.max(2 * logs.size() * logBytes, 1L << 30));
+                    + Math.max(0, output - Math.max(2L * logs.size() * logBytes, 1L << 30));
         });
     }
 

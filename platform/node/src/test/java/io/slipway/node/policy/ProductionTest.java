@@ -55,7 +55,7 @@ class ProductionTest {
         String gap = "no-health-check:/bank/web";
         assertThat(commands("ann")).containsKey("one-master").doesNotContainKey(gap);
 
-        run(PolicyCluster.ADMIN, 0, commands(PolicyCluster.ADMIN).get(gap).replace("slipway ", "") + " --force");
+        run(PolicyCluster.ADMIN, 0, commands(PolicyCluster.ADMIN).get(gap).replaceAll("^slipway |'", "") + " --force");
         assertThat(commands(PolicyCluster.ADMIN)).doesNotContainKey(gap).containsKey("no-heartbeat");
         run(PolicyCluster.ADMIN, 0, "alert add alive --type heartbeat --to " + cluster.url() + "/ping");
         assertThat(commands(PolicyCluster.ADMIN))

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 final class WorkloadGaps {
     static final String READ_BACK = "slipway backup read-back";
 
+    private static final String HTTP_CHECK = " 'healthChecks=[{\"protocol\":\"MESOS_HTTP\",\"path\":\"/\"}]'";
+
     /** Packages whose nodes have copies of each other's data. They warn themselves of data with one replica. */
     private static final Set<String> REPLICATED = Set.of("cassandra", "kafka", "postgresql");
 
@@ -117,7 +119,7 @@ final class WorkloadGaps {
                 "no-health-check",
                 id,
                 "it is public and has no health check, so requests reach instances that start or hang",
-                spec instanceof AppDefinition ? "slipway app update " + id + " health=/" : "slipway deploy -f FILE"));
+                spec instanceof AppDefinition ? "slipway app update " + id + HTTP_CHECK : "slipway deploy -f FILE"));
     }
 
     private static Optional<Gap> login(RunSpec spec) {

@@ -68,7 +68,8 @@ const DATA = [
 ];
 
 const dataRows = ({ clusterBackup, clusterReadBack, volumes }) => [
-  { id: 'cluster', name: 'Cluster state', state: 'present', host: 'masters', readBack: clusterReadBack, last: clusterBackup && { time: clusterBackup } },
+  { id: 'cluster', name: 'Cluster state', state: 'present', host: 'masters', readBack: clusterReadBack,
+    last: clusterBackup && { time: clusterBackup } },
   ...volumes.map(one => ({ ...one, id: one.origin })),
 ];
 
