@@ -258,7 +258,7 @@ class InstallProductionTest {
         loadImage();
         run("slipway cluster add again https://%s:7070 --ca .slipway-install/slipway/ca/ca.pem"
                 .formatted(hosts.get(0).address()));
-        run("slipway auth login --user admin --password-stdin <password && slipway backup volume restore --lost");
+        run("slipway auth login --user admin --password-stdin <password && slipway backup volume restore --lost --yes");
         await("slipway app exec /shop/db -- sh -c 'cat data/row; echo $KEY' | tr '\\n' ' ' | grep -q 'kept " + MARKER
                 + "'");
         everyHostServes();
