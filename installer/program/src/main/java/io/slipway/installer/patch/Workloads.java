@@ -78,10 +78,11 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods, Set<String> w
     /**
      * Those of the {@code cramped} apps and pods that can do without their one instance on a host until it is back.
      *
-     * @param only whether no other host could run them, so that they need no instance elsewhere
+     * @param only whether no other host could run them, so that all their instances there can stop
      */
     Workloads ableToSpare(String host, Set<String> cramped, boolean only) {
-        Predicate<List<String>> spares = hosts -> Collections.frequency(hosts, host) == 1 && (only || hosts.size() > 1);
+        Predicate<List<String>> spares =
+                hosts -> only ? hosts.contains(host) : Collections.frequency(hosts, host) == 1 && hosts.size() > 1;
         return new Workloads(
                 apps.stream()
                         .filter(app -> cramped.contains(app.id())

@@ -6,6 +6,7 @@ import io.slipway.client.App;
 import io.slipway.client.Pod;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,5 +55,15 @@ class WorkloadsTest {
         assertThat(web(1, 1).ableToSpare("a1", Set.of("/web"), false).apps()).isEmpty();
         assertThat(web(1, 1).ableToSpare("a1", Set.of("/web"), true).apps()).hasSize(1);
         assertThat(web(1, 1).ableToSpare("a1", Set.of(), true).apps()).isEmpty();
+    }
+
+    @Test
+    void theOnlyAgentSparesAllInstances() {
+        Workloads one = web(2, 2);
+        Workloads two =
+                new Workloads(one.apps(), Collections.nCopies(2, one.tasks().get(0)), List.of());
+
+        assertThat(two.ableToSpare("a1", Set.of("/web"), true).apps()).hasSize(1);
+        assertThat(two.ableToSpare("a1", Set.of("/web"), false).apps()).isEmpty();
     }
 }
