@@ -5,6 +5,7 @@ import io.slipway.alerts.Alerts;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
 import io.slipway.http.HttpHandler;
+import io.slipway.marathonapi.PathId;
 import io.slipway.master.health.NodeHealth;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.MasterView;
@@ -19,7 +20,9 @@ import io.slipway.volumes.backups.DataListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -82,8 +85,26 @@ record ProductionWiring(Foundation base, SharedComponents shared) {
                             .orElseThrow(() -> new NotLeadingException("the scheduler has not taken over"))
                             .allRunSpecs()
                             .toList(),
-                    path -> !shared.enforcement().confines(path));
+                    path -> !shared.enforcement().confines(path),
+                    this::hosts,
+                    files());
         });
+    }
+
+    private int hosts(PathId app) {
+        return (int) shared.scheduler().snapshot().instances().getOrDefault(app, List.of()).stream()
+                .filter(instance -> instance.isActive() && instance.run() != null)
+                .map(instance -> instance.placed().agentId())
+                .distinct()
+                .count();
+    }
+
+    private Map<String, String> files() {
+        Map<String, String> files = new HashMap<>();
+        shared.folders().known().folders().values().stream()
+                .flatMap(folder -> folder.entries().values().stream())
+                .forEach(entry -> files.put(entry.key().id(), entry.file()));
+        return files;
     }
 
     private ClusterFacts.Masters masters() {

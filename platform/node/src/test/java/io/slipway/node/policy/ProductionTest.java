@@ -46,7 +46,7 @@ class ProductionTest {
     }
 
     @Test
-    void theNamedCommandClosesAGapThatOtherTeamsDoNotSee() {
+    void gapsCloseWithTheirCauseAndOtherTeamsDoNotSeeThem() {
         cluster.ok(
                 PolicyCluster.ADMIN,
                 "POST",
@@ -55,7 +55,12 @@ class ProductionTest {
         String gap = "no-health-check:/bank/web";
         assertThat(commands("ann")).containsKey("one-master").doesNotContainKey(gap);
 
-        run(PolicyCluster.ADMIN, 0, commands(PolicyCluster.ADMIN).get(gap).replaceAll("^slipway |'", "") + " --force");
+        assertThat(commands(PolicyCluster.ADMIN)).containsKey(gap);
+        cluster.ok(
+                PolicyCluster.ADMIN,
+                "PUT",
+                "/v2/apps/bank/web?force=true",
+                "{'healthChecks':[{'protocol':'MESOS_HTTP'}]}");
         assertThat(commands(PolicyCluster.ADMIN)).doesNotContainKey(gap).containsKey("no-heartbeat");
         run(PolicyCluster.ADMIN, 0, "alert add alive --type heartbeat --to " + cluster.url() + "/ping");
         assertThat(commands(PolicyCluster.ADMIN))

@@ -3,14 +3,18 @@ package io.slipway.problems.production;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * What the leader knows about the protection of its cluster.
  *
  * @param specs all apps and pods
  * @param unconfined whether a policy is missing for what admins deploy at a path
+ * @param hosts on how many an app has instances
+ * @param files the file of an applied folder that declares a workload, by the id of that workload
  */
 public record ClusterFacts(
         Masters masters,
@@ -20,7 +24,9 @@ public record ClusterFacts(
         List<Data> data,
         Receivers receivers,
         List<RunSpec> specs,
-        Predicate<PathId> unconfined) {
+        Predicate<PathId> unconfined,
+        ToIntFunction<PathId> hosts,
+        Map<String, String> files) {
 
     /**
      * @param secured whether it has TLS and logins

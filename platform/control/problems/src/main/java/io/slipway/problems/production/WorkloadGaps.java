@@ -2,7 +2,6 @@ package io.slipway.problems.production;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.json.Json;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.problems.production.ClusterFacts.Data;
 import java.util.Base64;
@@ -19,8 +18,6 @@ import java.util.stream.Stream;
 /** Finds the gaps of single apps, pods, packages and volumes. Pure. */
 final class WorkloadGaps {
     static final String READ_BACK = "slipway backup read-back";
-
-    private static final String HTTP_CHECK = " 'healthChecks=[{\"protocol\":\"MESOS_HTTP\",\"path\":\"/\"}]'";
 
     /** Packages whose nodes have copies of each other's data. They warn themselves of data with one replica. */
     private static final Set<String> REPLICATED = Set.of("cassandra", "kafka", "postgresql");
@@ -92,7 +89,7 @@ final class WorkloadGaps {
         Map<String, Gap> found = new TreeMap<>();
         for (RunSpec spec : facts.specs()) {
             if (spec.instances() > 0) {
-                Stream.of(edge(spec), healthCheck(spec), login(spec), confinement(facts, spec))
+                Stream.of(edge(facts, spec), healthCheck(spec), login(facts, spec), confinement(facts, spec))
                         .flatMap(Optional::stream)
                         .forEach(gap -> found.putIfAbsent(gap.id(), gap));
             }
@@ -100,14 +97,33 @@ final class WorkloadGaps {
         return List.copyOf(found.values());
     }
 
-    private static Optional<Gap> edge(RunSpec spec) {
-        return Optional.of(spec)
-                .filter(one -> packageOf(one).equals("edge") && one.instances() == 1)
-                .map(one -> Gap.of(
-                        "one-edge",
-                        installation(one),
-                        "all public traffic stops when its only instance or that host does; each instance needs a host",
-                        update(one) + " --set node.count=2 --set node.minimum-health-capacity=0.5"));
+    private static Optional<Gap> edge(ClusterFacts facts, RunSpec spec) {
+        if (!packageOf(spec).equals("edge") || facts.hosts().applyAsInt(spec.id()) > 1) {
+            return Optional.empty();
+        }
+        String cause = "it runs on one host, and all public traffic stops when that does";
+        if (facts.agents().size() < 2 || spec.instances() > 1) {
+            return Optional.of(Gap.of(
+                    "one-edge",
+                    installation(spec),
+                    cause + "; a second instance needs another agent of that kind first",
+                    facts.masters().installed() ? "slipway install add-node HOST" : "slipway node token create"));
+        }
+        return Optional.of(
+                updating(facts, spec, "one-edge", cause, " --set node.count=2 --set node.minimum-health-capacity=0.5"));
+    }
+
+    /** A gap that options of a package close. The next run of its folder would undo a change by hand. */
+    private static Gap updating(ClusterFacts facts, RunSpec spec, String kind, String cause, String options) {
+        String id = installation(spec);
+        String file = facts.files().get(id);
+        return file == null
+                ? Gap.of(kind, id, cause, update(spec) + options)
+                : Gap.of(
+                        kind,
+                        id,
+                        cause + "; set" + options.replace(" --set", "") + " among its options in " + file + " first",
+                        "slipway apply FOLDER");
     }
 
     private static Optional<Gap> healthCheck(RunSpec spec) {
@@ -118,11 +134,12 @@ final class WorkloadGaps {
         return Optional.of(Gap.of(
                 "no-health-check",
                 id,
-                "it is public and has no health check, so requests reach instances that start or hang",
-                spec instanceof AppDefinition ? "slipway app update " + id + HTTP_CHECK : "slipway deploy -f FILE"));
+                "it is public and has no health check, so requests reach instances that start or hang;"
+                        + " add 'health: PATH' to its file first, with a path that answers 200",
+                "slipway deploy -f FILE"));
     }
 
-    private static Optional<Gap> login(RunSpec spec) {
+    private static Optional<Gap> login(ClusterFacts facts, RunSpec spec) {
         String name = packageOf(spec);
         List<String> options = LOGINS.get(name);
         if (options == null || options.stream().anyMatch(option -> isSet(spec, option))) {
@@ -142,7 +159,7 @@ final class WorkloadGaps {
                                 id,
                                 cause + "; only a new installation can have a login",
                                 "slipway package install kafka --set service.name=NAME" + set)
-                        : Gap.of("no-login", id, cause, update(spec) + set));
+                        : updating(facts, spec, "no-login", cause, set));
     }
 
     private static Optional<Gap> confinement(ClusterFacts facts, RunSpec spec) {

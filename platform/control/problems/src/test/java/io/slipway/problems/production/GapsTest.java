@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,8 @@ class GapsTest {
     private final List<Data> data = new ArrayList<>();
 
     /** Of a cluster that has no gap of its own. */
-    private List<String> gaps() {
-        return ids(new ClusterFacts(
+    private ClusterFacts facts() {
+        return new ClusterFacts(
                 new Masters(3, true, true, true, true),
                 List.of(new Agent("a", true, true), new Agent("b", true, true)),
                 new Network(true, true, true),
@@ -34,7 +35,13 @@ class GapsTest {
                 data,
                 new Receivers(true, true),
                 specs,
-                path -> path.toString().startsWith("/ops")));
+                path -> path.toString().startsWith("/ops"),
+                path -> path.toString().equals("/edge2") ? 2 : 1,
+                Map.of("/declared", "folder.yaml"));
+    }
+
+    private List<String> gaps() {
+        return ids(facts());
     }
 
     private static List<String> ids(ClusterFacts facts) {
@@ -64,7 +71,9 @@ class GapsTest {
                         data,
                         new Receivers(false, false),
                         specs,
-                        path -> false)))
+                        path -> false,
+                        path -> 0,
+                        Map.of())))
                 .containsExactly(
                         ("local-backups backup-unread no-receiver no-heartbeat one-master disk-unlimited logs-not-forwarded"
                                         + " plain-secrets policies-not-enforced open-teams plain-network")
@@ -112,5 +121,19 @@ class GapsTest {
                         "no-login:/registry",
                         "one-edge:/edge",
                         "unconfined:/ops");
+    }
+
+    @Test
+    void aSecondEdgeCountsWhenItHasAHostAndTheOptionsOfAFolderGoIntoItsFile() {
+        install("edge", "/by-hand", 1, "{}");
+        install("edge", "/crowded", 2, "{}");
+        install("edge", "/declared", 1, "{}");
+
+        assertThat(ClusterGaps.find(facts()))
+                .map(Gap::next)
+                .containsExactly(
+                        "slipway package update edge --app-id /by-hand --set node.count=2 --set node.minimum-health-capacity=0.5",
+                        "slipway install add-node HOST",
+                        "slipway apply FOLDER");
     }
 }
