@@ -75,7 +75,7 @@ class InstallProductionTest {
         aTaskIsStoppedAtItsDiskAndADatabaseIsWarned();
         aTokenExpires();
         aBackupIsDamaged();
-        run("slipway install encrypt --rotate");
+        theKeyIsSealedAndRotated();
         noFileHasASecret();
         allHostsAreLost();
         noFileHasASecret();
@@ -87,6 +87,8 @@ class InstallProductionTest {
             packages.offerTo(host);
             // An engine cannot keep its layers on the layers of the host's own image.
             host.root("mkdir /var/lib/docker && mount -t tmpfs layers /var/lib/docker");
+            // As on a real machine, where systemd needs it to pass credentials.
+            host.root("mount --make-rshared /");
             host.compileQuickly();
         });
         return fresh;
@@ -137,7 +139,11 @@ class InstallProductionTest {
 
         assertThat(pager.alerts()).anyMatch(alert -> alert.id().startsWith("test"));
         assertThat(desk.resolve("cluster/.private/secrets")).doesNotExist();
-        assertThat(run("slipway install")).contains("0 created, 0 changed").doesNotContain("accepted a test");
+        assertThat(pager.alerts()).noneMatch(alert -> alert.id().startsWith("backup-"));
+
+        run("sed -i 's/^      service: .*/&\\n      timeouts: {keep-alive: 20}/' cluster/folder.yaml");
+        assertThat(run("slipway install")).contains("0 created, 1 changed").doesNotContain("accepted a test");
+        everyHostServes();
     }
 
     /** The hosts cannot reach Docker Hub. */
@@ -226,6 +232,13 @@ class InstallProductionTest {
                 .contains("/shop/rows", "has succeeded");
     }
 
+    private void theKeyIsSealedAndRotated() {
+        run("echo 'seal-log-key: true' >>cluster.yaml && slipway install deploy && slipway install encrypt --rotate");
+        hosts.forEach(host -> assertThat(host.root("ls /etc/slipway").lines())
+                .contains("log.key.sealed")
+                .doesNotContain("log.key"));
+    }
+
     /** The marker is the value of a secret in use, and the key for S3. A file that has it shows that the search works. */
     private void noFileHasASecret() {
         String search =
@@ -245,8 +258,7 @@ class InstallProductionTest {
 
     private void allHostsAreLost() {
         run(
-                "slipway backup run && mv cluster/.private/backup.key . && cp .slipway-install/slipway/admin-password password");
-        run("rm -r .slipway-install cluster.yaml cluster .config");
+                "slipway backup run && mv cluster/.private/backup.key . && rm -r .slipway-install cluster.yaml cluster .config");
         hosts.forEach(TestHost::powerOff);
         hosts = boot("n1", "n2", "n3");
         String all = hosts.stream().map(TestHost::address).collect(Collectors.joining(","));
@@ -256,9 +268,7 @@ class InstallProductionTest {
                                 .formatted(s3(), all)
                         + " --agents " + all + " --accept-new-host-keys");
         loadImage();
-        run("slipway cluster add again https://%s:7070 --ca .slipway-install/slipway/ca/ca.pem"
-                .formatted(hosts.get(0).address()));
-        run("slipway auth login --user admin --password-stdin <password && slipway backup volume restore --lost --yes");
+        run("slipway install reset-password && slipway backup volume restore --lost --yes");
         await("slipway app exec /shop/db -- sh -c 'cat data/row; echo $KEY' | tr '\\n' ' ' | grep -q 'kept " + MARKER
                 + "'");
         everyHostServes();

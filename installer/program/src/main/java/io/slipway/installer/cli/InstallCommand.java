@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
             PatchCommand.class,
             RestoreCommand.class,
             TakeOverCommand.class,
+            ResetPasswordCommand.class,
             UpgradeCommand.class,
             RollbackCommand.class,
             FinalizeCommand.class,

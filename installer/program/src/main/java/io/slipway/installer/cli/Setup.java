@@ -3,10 +3,8 @@ package io.slipway.installer.cli;
 import io.slipway.cli.command.BackupReport;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.GapReport;
-import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Alerts;
-import io.slipway.client.Backups;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
@@ -16,8 +14,6 @@ import io.slipway.deploy.DeployOptions;
 import io.slipway.deploy.Deployer;
 import io.slipway.deploy.Event;
 import io.slipway.deploy.FolderPlan;
-import io.slipway.installer.credentials.Credentials;
-import io.slipway.installer.credentials.FirstUser;
 import io.slipway.installer.rollout.BackupFolder;
 import io.slipway.installer.setup.PrivateFiles;
 import io.slipway.runtime.time.Pause;
@@ -26,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The last phase of an installation with a folder: logs the user in, applies the folder, and proves its backups and
@@ -51,18 +48,24 @@ final class Setup {
     void run(Optional<String> password, boolean json) {
         context.listener().phase("setup");
         try {
-            Optional<String> saved = logIn(password);
+            // Later runs leave the user's choice of cluster and account alone.
+            Optional<String> saved = session.state().read(DONE).isPresent()
+                    ? Optional.empty()
+                    : UserLogin.save(context, session, client, password);
             Map<String, String> secrets = files.secrets();
             FolderPlan plan;
             try {
                 secrets.forEach(this::store);
+                sendFiles();
                 plan = apply();
                 backUp();
                 test(plan);
             } catch (ClientException | DeployException | CommandException e) {
                 throw new CommandException("the cluster runs, but is not set up: " + e.getMessage() + "\nCorrect "
                         + files.folder().resolve("folder.yaml")
-                        + (secrets.isEmpty() ? "" : " or a value in " + files.secretsFolder())
+                        + secrets.keySet().stream()
+                                .map(path -> " or " + files.secretsFolder().resolve(path))
+                                .collect(Collectors.joining())
                         + ", then run 'slipway install' again.");
             }
             files.forgetSecrets();
@@ -70,37 +73,6 @@ final class Setup {
             report(plan, saved, json);
         } catch (ClientException e) {
             throw new CommandException(e.getMessage() + ". Run the command again to continue.");
-        }
-    }
-
-    /** Returns the name under which the cluster was saved. A login that the user has for it stays. */
-    private Optional<String> logIn(Optional<String> given) {
-        SavedClusters clusters = SavedClusters.of(context.environment());
-        String url = String.join(",", Summaries.doors(session));
-        Optional<String> authority =
-                session.credentials().map(Credentials::root).map(ClusterFile::text);
-        Optional<SavedClusters.Cluster> atUrl = clusters.at(url);
-        FirstUser user = session.firstUser();
-        Optional<String> password = given.or(user::password);
-        if (session.state().read(DONE).isPresent() || (session.secured() && password.isEmpty())) {
-            return Optional.empty();
-        }
-        String own = session.inventory().clusterName();
-        String name = atUrl.map(SavedClusters.Cluster::name)
-                .orElse(
-                        clusters.find(own).isEmpty()
-                                ? own
-                                : session.state().clusterId().orElseThrow());
-        try {
-            Optional<String> token = password.filter(any -> session.secured())
-                    .map(it -> client.accounts().login(user.uid(), it));
-            clusters.put(name, url, authority);
-            token.ifPresent(it -> clusters.putToken(name, it));
-            clusters.use(name);
-            return Optional.of(name);
-        } catch (ClientException | CommandException e) {
-            session.note("warning: you are not logged in: " + e.getMessage());
-            return Optional.empty();
         }
     }
 
@@ -138,17 +110,21 @@ final class Setup {
                 true);
     }
 
-    private void backUp() {
-        Backups backups = client.backups();
-        Optional<String> key = backups.status().at("schedule", "key").text();
-        if (key.isEmpty() || session.state().read(DONE).isPresent()) {
-            return;
+    /** Before the first schedule, which would otherwise be a problem for lack of them. */
+    private void sendFiles() {
+        if (client.backups().status().get("schedule").isMissing()) {
+            files.backupKey().ifPresent(session.backedUpFiles()::useKey);
+            session.backedUpFiles().send(client.backups());
         }
-        files.backupKey().filter(own -> own.id().equals(key.get())).ifPresent(session.backedUpFiles()::useKey);
-        session.backedUpFiles().send(backups);
-        session.note("setup: taking the first backup");
-        PrintWriter notes = context.terminal().err();
-        new BackupReport(new Terminal(notes, notes), false).run(backups);
+    }
+
+    private void backUp() {
+        if (client.backups().status().get("schedule").isObject()
+                && session.state().read(DONE).isEmpty()) {
+            session.note("setup: taking the first backup");
+            PrintWriter notes = context.terminal().err();
+            new BackupReport(new Terminal(notes, notes), false).run(client.backups());
+        }
     }
 
     /** Only at first and after a change, because a test may wake somebody. */
@@ -183,12 +159,7 @@ final class Setup {
             session.credentials().ifPresent(own -> Summaries.printLogin(terminal, session, own));
             return;
         }
-        FirstUser user = session.firstUser();
-        terminal.line("Commands now use the cluster " + saved.get()
-                + (session.secured() ? ", as " + user.uid() : "")
-                + user.passwordFile()
-                        .map(file -> ". The password is in " + file)
-                        .orElse("") + ".");
+        terminal.line(UserLogin.inWords(session, saved.get()));
         terminal.line("Next: slipway deploy -f FILE");
     }
 }

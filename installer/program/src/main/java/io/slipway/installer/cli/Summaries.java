@@ -56,7 +56,7 @@ final class Summaries {
         terminal.line("  slipway auth login --user " + user.uid()
                 + user.passwordFile()
                         .map(file -> "    # the password is in " + file)
-                        .orElse(""));
+                        .orElse("    # without the password: slipway install reset-password"));
     }
 
     private static Json login(Session session, Json object) {

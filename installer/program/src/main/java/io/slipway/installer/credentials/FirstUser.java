@@ -38,12 +38,12 @@ public final class FirstUser {
 
     /** The file with the generated password; empty if the user chose one, or the file was deleted. */
     public Optional<Path> passwordFile() {
-        return state.read(PASSWORD).map(text -> state.path().resolve(PASSWORD));
+        return password().map(text -> state.path().resolve(PASSWORD));
     }
 
     /** The content of the {@link #passwordFile}. */
     public Optional<String> password() {
-        return state.read(PASSWORD);
+        return state.read(PASSWORD).filter(text -> !text.isEmpty());
     }
 
     /**
@@ -71,6 +71,13 @@ public final class FirstUser {
             throw refused(e);
         }
         state.write(MADE, uid);
+    }
+
+    /** @param given the new password; empty to generate one */
+    public void reset(SlipwayClient client, Optional<String> given, Ids ids) {
+        String password = given.orElseGet(() -> ids.hex(BYTES));
+        client.accounts().changePassword(uid, password);
+        state.write(PASSWORD, given.isPresent() ? "" : password);
     }
 
     private void setPassword(SlipwayClient client, String password) {

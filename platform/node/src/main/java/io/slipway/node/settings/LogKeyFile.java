@@ -35,7 +35,13 @@ public record LogKeyFile(Path path, boolean configured) {
             }
             return new TinkLogCipher(() -> LogKeyring.read(path), "the file " + path);
         } catch (BackupException | IOException e) {
-            throw new NodeException("cannot use the keys of the log: " + e.getMessage(), e);
+            throw new NodeException(
+                    "cannot use the keys of the log: " + e.getMessage()
+                            + (path.startsWith("/run/credentials")
+                                    ? ". If systemd cannot pass credentials on this host, as in some containers, set"
+                                            + " 'seal-log-key: false' in cluster.yaml"
+                                    : ""),
+                    e);
         }
     }
 }
