@@ -113,12 +113,19 @@ public record Inventory(
 
     /** The same with the script from {@link #ipDetectFile}. */
     public Inventory withIpDetect(String program) {
-        return with(Optional.of(program), names);
+        return with(Optional.of(program), names, agentSettings);
     }
 
     /** The same with the cluster's names in containers, unless the file says who has them. */
     public Inventory withContainerNames() {
-        return with(ipDetect, Optional.of(names.orElse(Names.CONTAINERS)));
+        return with(ipDetect, Optional.of(names.orElse(Names.CONTAINERS)), agentSettings);
+    }
+
+    /** The same without one of the {@link #agentSettings}. */
+    public Inventory withoutAgentSetting(String key) {
+        Map<String, String> rest = new TreeMap<>(agentSettings);
+        rest.remove(key);
+        return with(ipDetect, names, rest);
     }
 
     /** Whether the hosts and their containers use the DNS servers of the cluster. */
@@ -131,7 +138,7 @@ public record Inventory(
         return names.orElse(Names.NOBODY) != Names.NOBODY;
     }
 
-    private Inventory with(Optional<String> script, Optional<Names> users) {
+    private Inventory with(Optional<String> script, Optional<Names> users, Map<String, String> ofAgents) {
         return new Inventory(
                 clusterName,
                 hosts,
@@ -143,7 +150,7 @@ public record Inventory(
                 archive,
                 javaHome,
                 masterSettings,
-                agentSettings,
+                ofAgents,
                 tlsAndLogin,
                 adminUser,
                 certificate,

@@ -25,6 +25,7 @@ public record Compatibility(int formatLevel, String version) {
     public static final int ENCRYPTION_LEVEL = 4;
 
     private static final int NETWORK_LEVEL = 3;
+    private static final int DISK_LEVEL = 4;
     private static final String VERSION = "(\\d{1,9}(?:\\.\\d{1,9})*)";
     private static final Pattern LIBRARY =
             Pattern.compile("[^/]*/lib/(?:client/)?slipway-replication-" + VERSION + ".*\\.jar");
@@ -61,6 +62,11 @@ public record Compatibility(int formatLevel, String version) {
     /** Whether the release has the container network. */
     public boolean hasNetwork() {
         return formatLevel >= NETWORK_LEVEL;
+    }
+
+    /** Whether its agents have the setting {@code enforce-disk}. */
+    public boolean enforcesDisks() {
+        return formatLevel >= DISK_LEVEL;
     }
 
     /** A program of a later release that the definition of an app, a pod or a job names. */

@@ -14,6 +14,7 @@ import io.slipway.installer.plan.Planner;
 import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.plan.Step;
 import io.slipway.installer.preflight.Facts;
+import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.report.ProgressListener;
 import io.slipway.installer.state.StateFolder;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings hosts to their desired state. First it prepares everything that does not affect daemons, on all hosts in
@@ -40,11 +42,14 @@ import java.util.stream.Collectors;
  * interruption. Used by one thread.
  */
 public final class Rollout {
+    private static final String ENFORCE_DISK = "enforce-disk";
+
     private static final List<String> ROLES = List.of("master", "agent");
 
     private final Setting setting;
     private final StepRunner work;
     private final MasterLogKeys logKeys;
+    private @Nullable Inventory usable;
     private final Map<String, String> numbers = new LinkedHashMap<>();
 
     /**
@@ -148,11 +153,26 @@ public final class Rollout {
         }
     }
 
+    /** New files have a setting that earlier releases refuse. It must not prevent their installation or a rollback. */
+    private Inventory forRelease() {
+        Inventory known = usable;
+        if (known == null) {
+            known = setting.inventory();
+            if (known.agentSettings().containsKey(ENFORCE_DISK)
+                    && !Compatibility.of(setting.release()).enforcesDisks()) {
+                setting.progress().accept("note: " + ENFORCE_DISK + " has no effect before release 0.4.0");
+                known = known.withoutAgentSetting(ENFORCE_DISK);
+            }
+            usable = known;
+        }
+        return known;
+    }
+
     /** Plans the steps for these hosts. Hosts that cannot be checked are marked as failed. */
     public Map<Node, List<Step>> plan(List<Node> nodes) {
         Secrets secrets = setting.secrets().apply(nodes).with(logKeys.of(nodes));
         DesiredState desired = new DesiredState(
-                setting.inventory(),
+                forRelease(),
                 withAllMasters(nodes),
                 setting.release().id(),
                 secrets,
