@@ -10,7 +10,7 @@
   examples: secret create kafka/tls/\S+ .*--replace
   facts: ['out: Secret \S+ (has a new value|is unchanged)']
   reason: These releases called an equal value new.
-- from: [0.1.0, 0.2.0]
+- from: [0.1.0, 0.2.0, 0.3.0]
   cli: [new]
   examples: config check
   facts: ['^\+ out: .*\[default\]']
@@ -26,11 +26,16 @@
   examples: package describe kafka --json
   facts: [server-properties/not/pattern, heap/atMost]
   reason: Values that ran with 0.1.0 get a warning instead of a refusal.
-- from: [0.2.0]
+- from: [0.2.0, 0.3.0]
   cli: [old, new]
   examples: master finalize --json
   facts: ['out/(latest|level) ']
   reason: There is a new format level.
+- from: [0.1.0, 0.2.0, 0.3.0]
+  cli: [old, new]
+  examples: auth user remove
+  facts: ['err: slipway: warning: \S+ could read the secrets']
+  reason: A warning names the secrets that a removed user may still know.
 - from: [0.1.0, 0.3.0]
   cli: [new]
   examples: secret delete in-use

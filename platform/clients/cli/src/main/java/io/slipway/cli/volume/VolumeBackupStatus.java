@@ -38,8 +38,7 @@ final class VolumeBackupStatus extends ApiCommand {
             terminal().json(data.json());
             return;
         }
-        Table table =
-                new Table("DATA", "INSTANCE", "PATH", "STATE", "NODE", "LAST BACKUP", "BYTES", "READ BACK", "NOTE");
+        Table table = new Table("DATA", "INSTANCE", "PATH", "STATE", "NODE", "LAST BACKUP", "BYTES", "NOTE");
         table.row(
                 "cluster state",
                 "-",
@@ -48,8 +47,7 @@ final class VolumeBackupStatus extends ApiCommand {
                 "masters",
                 age(data.clusterBackup()),
                 "-",
-                readBack(data.clusterReadBack()),
-                "");
+                note("", data.clusterReadBack()));
         for (DataVolume one : data.volumes()) {
             table.row(
                     one.state().equals("removed") ? one.origin() : one.name(),
@@ -59,8 +57,7 @@ final class VolumeBackupStatus extends ApiCommand {
                     one.host(),
                     age(one.last().map(Snapshot::time)),
                     one.last().map(last -> Format.number(last.bytes())).orElse("-"),
-                    readBack(one.readBack()),
-                    one.pending() && one.note().isEmpty() ? "a backup is under way" : one.note());
+                    note(one.pending() && one.note().isEmpty() ? "a backup is under way" : one.note(), one.readBack()));
         }
         table.print(terminal());
         if (!data.volumesOn() && !data.volumes().isEmpty()) {
@@ -73,7 +70,8 @@ final class VolumeBackupStatus extends ApiCommand {
         return time.map(taken -> Format.since(taken, now()) + " ago").orElse("none");
     }
 
-    private String readBack(Optional<String> time) {
-        return time.isEmpty() ? "never" : age(time);
+    /** Scripts read the columns, so the time of the read-back has none of its own. */
+    private String note(String text, Optional<String> readBack) {
+        return readBack.isEmpty() ? text : "read back " + age(readBack) + (text.isEmpty() ? "" : "; " + text);
     }
 }
