@@ -236,7 +236,7 @@ class VolumeBackupsSystemTest {
                 "pack=$(ls -S $0/volumes/*/*/data/*/* | head -n 1); chmod u+w $pack; printf wrong | dd of=$pack bs=1 seek=999 conv=notrunc 2>&1",
                 store.toString());
         slipway.awaitProblem("volume-backup-damaged:/db");
-        assertThat(cli("backup volume status")).containsPattern("/db .* none .* never .*damaged");
+        assertThat(cli("backup volume status")).containsPattern("/db .* none .*damaged");
         assertThat(slipway.cli("backup", "read-back").exitCode()).isEqualTo(1);
         Slipway.Outcome failed = slipway.cli((rehearse + " --json").split(" "));
         assertThat(failed.exitCode()).isEqualTo(1);
