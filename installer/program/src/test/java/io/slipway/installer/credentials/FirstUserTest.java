@@ -102,4 +102,20 @@ class FirstUserTest {
         assertThat(asked).anyMatch(line -> line.startsWith("PATCH /acs/api/v1/users/ann"));
         assertThat(user().isCreated()).isTrue();
     }
+
+    @Test
+    void aResetReplacesTheSavedPassword() {
+        user().make(client, Optional.empty(), ids);
+        String first = user().password().orElseThrow();
+
+        user().reset(client, Optional.empty(), ids);
+        assertThat(asked.get(2))
+                .startsWith("PATCH")
+                .contains(user().password().orElseThrow())
+                .doesNotContain(first);
+
+        user().reset(client, Optional.of("correct horse"), ids);
+        assertThat(asked.get(3)).contains("correct horse");
+        assertThat(user().passwordFile()).isEmpty();
+    }
 }
