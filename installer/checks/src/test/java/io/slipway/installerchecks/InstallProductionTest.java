@@ -252,7 +252,7 @@ class InstallProductionTest {
                                         !host.equals(outside) || file.matches("/var/control|/srv/s3/backups/.*")))
                         .as(host.name())
                         .containsExactly("/var/control"));
-        run("slipway backup state.backup");
+        run("slipway backup state.backup --force");
         assertThat(run("grep -rlaF " + MARKER + " .").lines()).containsExactly("./s3.txt");
     }
 
