@@ -63,6 +63,17 @@ class NodeTest {
     }
 
     @Test
+    void buildsAndJobsGetHalfOfATimeoutUnlessTheyHaveALimit() {
+        CommandRun.of(door, "node", "drain", "one", "--wait", "--timeout=2ms");
+        CommandRun.of(door, "node", "drain", "one", "--wait=2ms", "--finish-limit=1s");
+
+        assertThat(door.bodies(CALLS))
+                .satisfiesExactly(
+                        body -> assertThat(body).contains("\"finish_limit\":{\"nanoseconds\":1000000}"),
+                        body -> assertThat(body).contains("\"finish_limit\":{\"nanoseconds\":1000000000}"));
+    }
+
+    @Test
     void emptyNodeNamesAreUsageErrors() {
         door.on("GET /mesos/slaves", 200, "{\"slaves\":[" + node("m-S0", "one", "\"active\":true") + "]}");
         for (String verb : List.of("drain", "remove", "activate")) {

@@ -1,5 +1,7 @@
 package io.slipway.cli.command;
 
+import java.util.Collections;
+import picocli.CommandLine;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
@@ -22,6 +24,16 @@ public final class FinishLimit {
     /** Zero if nothing is waited for. */
     public Duration value() {
         return limit;
+    }
+
+    /**
+     * Takes at most half of the time that a command may wait, unless the user has set the limit. Scripts that are
+     * older than this option then still find the node drained.
+     */
+    public void fitInto(Duration wait, CommandLine.ParseResult options) {
+        if (!options.hasMatchedOption("--finish-limit")) {
+            limit = Collections.min(List.of(limit, wait.dividedBy(2)));
+        }
     }
 
     /**

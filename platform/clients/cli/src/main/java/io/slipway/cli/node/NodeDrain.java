@@ -79,7 +79,8 @@ final class NodeDrain extends ApiCommand {
             defaultValue = "1h",
             converter = DurationConverter.class,
             description = "With --wait: maximum time, such as 90s or 10m. Default: ${DEFAULT-VALUE}, plus"
-                    + " --finish-limit if builds or jobs are running.")
+                    + " --finish-limit if builds or jobs are running. Without --finish-limit, they get at most half of a"
+                    + " time that you set.")
     private Duration timeout = Duration.ofHours(1);
 
     @Spec
@@ -101,6 +102,11 @@ final class NodeDrain extends ApiCommand {
             throw CommandException.usage("--max-parallel " + maxParallel + ": expected 1 or more");
         }
         Duration wait = waitFor == null ? null : waitFor.isEmpty() ? timeout : limit(waitFor);
+        CommandLine.ParseResult options = Objects.requireNonNull(spec).commandLine().getParseResult();
+        boolean usual = "".equals(waitFor) && !options.hasMatchedOption("--timeout");
+        if (wait != null && !usual) {
+            finishLimit.fitInto(wait, options);
+        }
         Node node = NodeLookup.get(client(), name);
         if (dryRun) {
             preview(node);
@@ -125,11 +131,6 @@ final class NodeDrain extends ApiCommand {
                                 gone),
                         finishLimit.value());
         if (wait != null) {
-            boolean usual = "".equals(waitFor)
-                    && !Objects.requireNonNull(spec)
-                            .commandLine()
-                            .getParseResult()
-                            .hasMatchedOption("--timeout");
             new Poller(context())
                     .until(
                             "node " + NodeLookup.name(node) + " to drain",
