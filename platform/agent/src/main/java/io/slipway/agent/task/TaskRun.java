@@ -1,10 +1,5 @@
 package io.slipway.agent.task;
 
-import io.slipway.agent.check.HealthChecker;
-import io.slipway.agent.check.Prober;
-import io.slipway.agent.check.StatusChecks;
-import io.slipway.agent.check.TaskHealth;
-import io.slipway.agent.check.TeamReach;
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
@@ -18,18 +13,14 @@ import io.slipway.agent.restart.Restarter;
 import io.slipway.agent.status.Reports;
 import io.slipway.http.BearerToken;
 import io.slipway.mesosapi.AgentId;
-import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkInfo;
-import io.slipway.mesosapi.HealthCheck;
-import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
-import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,8 +52,7 @@ public final class TaskRun {
     private final Events events;
     private final Restarter restarter;
     private final boolean restartable;
-    private @Nullable TaskHealth checks;
-    private @Nullable StatusChecks statusChecks;
+    private final TaskChecks checks;
     private boolean recovered;
 
     /** Called on the agent's loop. */
@@ -116,6 +106,7 @@ public final class TaskRun {
                 record.framework().capabilities().contains(FrameworkInfo.Capability.TASK_KILLING_STATE),
                 record.task().group() != null);
         this.dump = new TaskDump(record, services, threads, machine, this::perform, events.loading());
+        this.checks = new TaskChecks(record, services, machine, reports, this::perform);
     }
 
     /** Starts it. */
@@ -306,7 +297,7 @@ public final class TaskRun {
         threads.detach();
         restarter.cancel();
         reports.close();
-        stopChecks();
+        checks.stop();
         fetch.cancel();
     }
 
@@ -391,7 +382,7 @@ public final class TaskRun {
             } else if (action instanceof TaskAction.StartChecks) {
                 startChecks();
             } else if (action instanceof TaskAction.StopChecks) {
-                stopChecks();
+                checks.stop();
             } else if (action instanceof TaskAction.Report report) {
                 report(report);
             } else {
@@ -480,46 +471,9 @@ public final class TaskRun {
     }
 
     private void startChecks() {
-        @Nullable Container running = container.running();
-        if (running == null) {
-            return;
-        }
-        @Nullable HealthCheck check = record.task().healthCheck();
-        if (check != null) {
-            checks = new TaskHealth(
-                    check,
-                    dump.loadedAt().orElse(running.started()),
-                    machine.health(),
-                    prober(running),
-                    services.loop(),
-                    new HealthEvents());
-            checks.start(recovered);
-        }
-        if (!reports.results().isEmpty()) {
-            statusChecks = new StatusChecks(
-                    record.task().options(), reports.results(), prober(running), services.loop(), this::checked);
-            statusChecks.start(recovered);
-        }
-    }
-
-    private Prober prober(Container running) {
-        TeamReach reach = services.reachOf(record)
-                .owning(running, services.host(), record.task().resources().ranges(Resources.PORTS)::contains);
-        return services.prober().within(reach).of(services.host(), running).pausedBy(running.freezer());
-    }
-
-    private void checked(CheckResults results, String words) {
-        reports.setResults(results);
-        perform(machine.checked(words));
-    }
-
-    private void stopChecks() {
-        if (checks != null) {
-            checks.stop();
-        }
-        if (statusChecks != null) {
-            statusChecks.stop();
-        }
+        container()
+                .ifPresent(running -> checks.start(
+                        running, dump.loadedAt().orElse(running.started()), recovered, new KillPolicy(grace(null))));
     }
 
     private void report(TaskAction.Report report) {
@@ -574,7 +528,7 @@ public final class TaskRun {
                     borrows && exit.outOfMemory() != null && exit.outOfMemory().ofMachine();
             boolean done = RestartRule.mayEnd(record.task()) && !machine.killing() && Objects.equals(exit.code(), 0);
             if (restartable && machine.isWanted() && !machine.isLoading() && !evicted && !done && hasSecrets()) {
-                stopChecks();
+                checks.stop();
                 restarter.ended(
                         report,
                         () -> perform(
@@ -587,18 +541,6 @@ public final class TaskRun {
         @Override
         public void warned(String message) {
             perform(machine.warned(message));
-        }
-    }
-
-    private final class HealthEvents implements HealthChecker.Listener {
-        @Override
-        public void changed(HealthReport report) {
-            perform(machine.health(report));
-        }
-
-        @Override
-        public void gaveUp(HealthReport report) {
-            perform(machine.unhealthy(report, new KillPolicy(grace(null))));
         }
     }
 }

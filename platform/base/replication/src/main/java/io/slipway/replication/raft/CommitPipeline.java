@@ -49,6 +49,7 @@ final class CommitPipeline {
     private final Object lock = new Object();
     private final Map<String, Channel> channels = new LinkedHashMap<>();
     private final Appends appends = new Appends();
+    private final EntryKeys keys = new EntryKeys();
     private final Snapshots snapshots;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> RaftLog.daemon("log", task));
     private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
@@ -63,13 +64,6 @@ final class CommitPipeline {
     /** Null from when components get an earlier state until somebody finds that they have got the rest. */
     private volatile @Nullable CompletableFuture<Boolean> caughtUp;
 
-    /** The key of the last committed entry that has one: the log stays with it until a leader changes it. */
-    private volatile String key = StoredKeys.PLAIN;
-
-    /** The key and the least size of this leader's next entry. */
-    private String writeKey = StoredKeys.PLAIN;
-
-    private int paddedBytes;
     private volatile LogCipher cipher = LogCipher.NONE;
     private Position applied = Position.START;
     private long term = -1;
@@ -125,14 +119,13 @@ final class CommitPipeline {
 
     /** The id of the key of the log, or {@link StoredKeys#PLAIN}. */
     String key() {
-        return key;
+        return keys.committed();
     }
 
     /** Encrypts with {@code newKey} from now on, and writes an entry of at least {@code bytes} without an effect. */
     CompletableFuture<Void> fill(String newKey, int bytes) {
         synchronized (lock) {
-            writeKey = newKey;
-            paddedBytes = bytes;
+            keys.writeWith(newKey, bytes);
             return appendLevel(StoredLevel.encode(formatLevel()));
         }
     }
@@ -140,12 +133,6 @@ final class CommitPipeline {
     /** Asks all members for a snapshot; completes when the request is committed. */
     CompletableFuture<Void> requestSnapshots() {
         return appendLevel(new byte[0]);
-    }
-
-    private void useKey(String found) {
-        if (!found.equals(StoredKeys.PLAIN)) {
-            key = found;
-        }
     }
 
     private void applyAppend(String channel, List<byte[]> records) {
@@ -169,7 +156,7 @@ final class CommitPipeline {
         applyLevel(StoredLevel.NAME, state.records());
         refuseUnknown(snapshot.states().keySet());
         empty = snapshot.states().isEmpty();
-        useKey(snapshot.key());
+        keys.found(snapshot.key());
     }
 
     /**
@@ -268,8 +255,7 @@ final class CommitPipeline {
         while (true) {
             Entry entry;
             RatisMember to;
-            String with;
-            int padded;
+            EntryKeys.Next with;
             synchronized (lock) {
                 entry = term < 0 ? null : appends.next();
                 to = member;
@@ -277,13 +263,11 @@ final class CommitPipeline {
                     pumping = false;
                     return;
                 }
-                with = writeKey;
-                padded = paddedBytes;
-                paddedBytes = 0;
+                with = keys.take();
             }
             long madeIn = entry.stamp().term();
             try {
-                to.write(entry.encode(cipher, with, padded), failure -> notWritten(madeIn, failure));
+                to.write(entry.encode(cipher, with.key(), with.bytes()), failure -> notWritten(madeIn, failure));
             } catch (RuntimeException e) {
                 fail(errors.of(e));
             }
@@ -348,7 +332,7 @@ final class CommitPipeline {
         }
         applied = applied.after(stamp, foundInTerm, index);
         empty = false;
-        useKey(Entry.keyOf(bytes));
+        keys.found(Entry.keyOf(bytes));
         List<Appends.Unit> own = appends.committed(stamp);
         if (own == null) {
             Entry entry = Entry.decode(bytes, cipher);
@@ -435,10 +419,10 @@ final class CommitPipeline {
             }
             term = newTerm;
             appends.begin(newTerm);
-            writeKey = key;
+            keys.writeWith(keys.committed(), 0);
             StoredLevel stored = level;
             if (stored != null && empty) {
-                cipher.keys().forEach(newer -> writeKey = newer);
+                cipher.keys().forEach(newer -> keys.writeWith(newer, 0));
                 stored.founding(true);
                 var unused = raiseLevel();
             }
