@@ -11,6 +11,7 @@ import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.machines.CloudInit;
 import io.slipway.installer.machines.JoinOrder;
+import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.KnownAddresses;
 import io.slipway.runtime.files.WholeFile;
@@ -100,7 +101,7 @@ final class CloudInitCommand extends HostsCommand {
                 throw new CommandException("reusable join tokens need format level " + LEVEL
                         + "; upgrade the cluster to 0.3.0" + " or later, and run 'slipway install finalize'");
             }
-            Function<JoinOrder.Grant, JoinOrder> order = order(session, client);
+            Function<JoinOrder.Grant, JoinOrder> order = order(session, client, release);
             JoinToken token = client.joinTokens()
                     .create(request.withRelease(session.releases().currentName()));
             JoinOrder.Grant grant = new JoinOrder.Grant(token.token(), token.attributes(), token.isPublic());
@@ -133,8 +134,11 @@ final class CloudInitCommand extends HostsCommand {
     }
 
     /** Asks for everything first, so that a failure leaves no token behind. */
-    private static Function<JoinOrder.Grant, JoinOrder> order(Session session, SlipwayClient client) {
-        Inventory inventory = session.inventory();
+    private static Function<JoinOrder.Grant, JoinOrder> order(
+            Session session, SlipwayClient client, ReleaseArchive release) {
+        Inventory inventory = Compatibility.of(release).enforcesDisks()
+                ? session.inventory()
+                : session.inventory().withoutAgentSetting(Compatibility.ENFORCE_DISK);
         List<String> masters = inventory.masters().stream()
                 .map(master -> KnownAddresses.node(session.state(), master).address())
                 .toList();

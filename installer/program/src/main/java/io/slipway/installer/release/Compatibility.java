@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
  * @param version the version of its programs for packages; empty if it is not known
  */
 public record Compatibility(int formatLevel, String version) {
+    /** A setting of agents that new files have, and that releases before 0.4.0 refuse. */
+    public static final String ENFORCE_DISK = "enforce-disk";
+
     /** Builds of 0.1.0 without jobs, such as 6ad21c4. No later release writes a log that they read. */
     public static final int BEFORE_LEVELS = 0;
 

@@ -1,5 +1,6 @@
 package io.slipway.installer.rollout;
 
+import io.slipway.backups.store.BackupLocation;
 import io.slipway.installer.steps.RestoreSteps;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,12 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** A backup location that is a folder on the masters. The methods do nothing for a bucket. */
 public record BackupFolder(MasterReplacement.Setting cluster) {
-    private static final Pattern LOCAL = Pattern.compile("ext.*|xfs|btrfs|zfs|f2fs|overlay.*|tmpfs");
-
     /** Creates it on each master that lacks it, if it is where the unit of a master allows writing. */
     public void create(String location) {
         if (Path.of(location).normalize().startsWith("/var/backups")) {
@@ -33,7 +31,7 @@ public record BackupFolder(MasterReplacement.Setting cluster) {
         List<String> lacking = types.keySet().stream()
                 .filter(master -> "".equals(types.get(master)))
                 .toList();
-        if (lacking.isEmpty() && types.values().stream().noneMatch(LOCAL.asMatchPredicate())) {
+        if (lacking.isEmpty() && types.values().stream().noneMatch(BackupLocation::isLocalDisk)) {
             return Optional.empty();
         }
         return Optional.of(location + " is on a master's own disk"

@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * interruption. Used by one thread.
  */
 public final class Rollout {
-    private static final String ENFORCE_DISK = "enforce-disk";
 
     private static final List<String> ROLES = List.of("master", "agent");
 
@@ -158,10 +157,10 @@ public final class Rollout {
         Inventory known = usable;
         if (known == null) {
             known = setting.inventory();
-            if (known.agentSettings().containsKey(ENFORCE_DISK)
+            if (known.agentSettings().containsKey(Compatibility.ENFORCE_DISK)
                     && !Compatibility.of(setting.release()).enforcesDisks()) {
-                setting.progress().accept("note: " + ENFORCE_DISK + " has no effect before release 0.4.0");
-                known = known.withoutAgentSetting(ENFORCE_DISK);
+                setting.progress().accept("note: " + Compatibility.ENFORCE_DISK + " has no effect before release 0.4.0");
+                known = known.withoutAgentSetting(Compatibility.ENFORCE_DISK);
             }
             usable = known;
         }

@@ -4,6 +4,7 @@ import io.slipway.access.permissions.Requester;
 import io.slipway.alerts.Alerts;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
+import io.slipway.backups.store.BackupLocation;
 import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.health.NodeHealth;
@@ -27,14 +28,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Collects what the production check needs from the components of the leader. */
 record ProductionWiring(Foundation base, SharedComponents shared) {
     private static final String INSTALLER_ACCOUNT = "slipway-installer";
     private static final String FORWARDING_UNIT = "slipway-agent-log-forwarding";
-    private static final Pattern LOCAL_DISK = Pattern.compile("ext.*|xfs|btrfs|zfs|f2fs|apfs|overlay.*|tmpfs");
 
     /** A network file system whose server is away does not answer at all. */
     private static final long MOUNT_SECONDS = 3;
@@ -157,9 +156,7 @@ record ProductionWiring(Foundation base, SharedComponents shared) {
     private static boolean isOnOwnDisk(String location) {
         try {
             return location.startsWith("/")
-                    && LOCAL_DISK
-                            .matcher(Files.getFileStore(Path.of(location)).type())
-                            .matches();
+                    && BackupLocation.isLocalDisk(Files.getFileStore(Path.of(location)).type());
         } catch (IOException e) {
             return false; // the problem backup-failed reports a folder that cannot be used
         }

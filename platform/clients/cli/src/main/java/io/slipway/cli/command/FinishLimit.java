@@ -1,13 +1,13 @@
 package io.slipway.cli.command;
 
-import java.util.Collections;
-import picocli.CommandLine;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The option of all commands that drain a node: how long its builds and jobs may take to finish. */

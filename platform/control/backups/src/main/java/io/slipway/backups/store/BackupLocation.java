@@ -19,6 +19,11 @@ import java.util.regex.Pattern;
 public record BackupLocation(String address, String endpoint, String region, String credentials, String authorities) {
     static final Pattern S3 = Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])((?:/[^/\\p{Cntrl}]+)*)/?");
 
+    /** Whether a folder on this type of file system is lost with its host. */
+    public static boolean isLocalDisk(String fileSystem) {
+        return fileSystem.matches("ext.*|xfs|btrfs|zfs|f2fs|apfs|overlay.*|tmpfs");
+    }
+
     /** @throws BackupException if a value is missing or wrong */
     public static BackupLocation of(
             String address, String endpoint, String region, String credentials, String authorities) {
