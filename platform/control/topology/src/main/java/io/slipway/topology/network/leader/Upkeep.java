@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,7 +38,7 @@ final class Upkeep {
 
     // Guarded by busy.
     private final Set<String> asked = new HashSet<>();
-    private Set<String> suspects = Set.of();
+    private Map<String, List<String>> suspects = Map.of();
     private long lastRound;
     private long lastAsked;
 
@@ -114,21 +115,37 @@ final class Upkeep {
         if (view.awaited().isEmpty()) {
             removeIfUnused(network, answers);
         }
-        // A fault counts when two rounds have seen it. An agent that is down has a problem of its own.
+        // An agent that is down has a problem of its own.
         Map<String, List<String>> found = survey.problems(answers.stream()
                 .filter(one -> one.report().isPresent() || one.unable())
                 .toList());
         found.values().removeIf(List::isEmpty);
-        problems = found.entrySet().stream()
-                .filter(one -> suspects.contains(one.getKey()))
+        Set<String> ofPeers = answers.stream()
+                .flatMap(one -> one.report().stream())
+                .flatMap(report -> report.silent().values().stream())
+                .collect(Collectors.toSet());
+        problems = confirmed(suspects, found, ofPeers).entrySet().stream()
                 .map(one -> Problem.critical(
                         "network-broken",
                         one.getKey(),
-                        "the container network does not work there: "
-                                + one.getValue().get(0),
+                        "the container network does not work there: " + one.getValue(),
                         "slipway network status"))
                 .toList();
-        suspects = found.keySet();
+        suspects = found;
+    }
+
+    /**
+     * The first fault of each host that had one in the round before too. A silent peer only counts if it was the same
+     * one: hosts that restart one after the other are each silent for a moment.
+     */
+    static Map<String, String> confirmed(
+            Map<String, List<String>> before, Map<String, List<String>> found, Set<String> ofPeers) {
+        Map<String, String> confirmed = new TreeMap<>();
+        before.forEach((host, earlier) -> found.getOrDefault(host, List.of()).stream()
+                .filter(fault -> earlier.contains(fault) || !ofPeers.contains(fault))
+                .findFirst()
+                .ifPresent(fault -> confirmed.put(host, fault)));
+        return confirmed;
     }
 
     /** After the network was switched off, the tunnel stays until the last container has left it. */
