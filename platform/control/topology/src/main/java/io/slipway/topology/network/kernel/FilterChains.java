@@ -93,6 +93,7 @@ final class FilterChains {
         put.accept("SENDER", Marks.SENDER);
         put.accept("DETOUR", Marks.DETOUR);
         put.accept("WRAPPED", Marks.WRAPPED);
+        put.accept("CARRIED", Marks.CARRIED);
         put.accept("INSIDE", Marks.INSIDE);
         put.accept("JUDGED", Marks.JUDGED);
         put.accept("LISTED", Marks.LISTED);

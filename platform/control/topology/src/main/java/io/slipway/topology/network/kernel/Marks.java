@@ -11,6 +11,9 @@ final class Marks {
     static final int DETOUR = 0x10_0000;
     /** On a packet: the kernel has made it for the tunnel. A task cannot set marks, so it cannot forge one. */
     static final int WRAPPED = 0x20_0000;
+    /** The priority of a packet, in place of {@link #WRAPPED}. A task cannot set one above 6. */
+    static final String CARRIED = "5357:0";
+
     /** On a connection: it comes from this agent or out of the tunnel, and stays among the agents. */
     static final int INSIDE = 0x100_0000;
     /** On a connection: it began while teams were closed, so each of its packets is judged. */
