@@ -9,6 +9,7 @@ import io.slipway.placement.Demands;
 import io.slipway.placement.Requirements;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.scheduler.deployment.Handover;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -149,7 +150,8 @@ public final class EveryNode {
         List<RunSpec> history = core.trees().versions(app.id());
         Predicate<Instance> serves =
                 instance -> Serving.isServing(instance.definitionIn(history).orElse(app), instance);
-        return new NodePlanner(app, Requirements.of(app, defaultRoles), known, serves, mayUpdate)
+        boolean handsOver = Handover.of(app, history).isPresent();
+        return new NodePlanner(app, Requirements.of(app, defaultRoles), known, serves, mayUpdate, handsOver)
                 .plan(core.instances(app.id()), askedAt, preemptable);
     }
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the instances of an app on every node with the agents. Pure; used once.
  *
- * <p>A node never has two instances, so an update stops the old one first, and only where the new one fits. Nodes
- * without room and agents that take no tasks are passed over, unless the version runs nowhere.
+ * <p>An update stops the old instance first, unless it hands over to the new one, and only where the new one fits.
+ * Nodes without room and agents that take no tasks are passed over, unless the version runs nowhere.
  */
 final class NodePlanner {
     /** For this long, the resources of a task that has ended may still look used. */
@@ -45,6 +45,7 @@ final class NodePlanner {
     private final Room room;
     private final Predicate<Instance> serves;
     private final Predicate<Instance> mayUpdate;
+    private final boolean handsOver;
 
     private final Map<Instance, String> stop = new LinkedHashMap<>();
     private final Map<InstanceId, String> obstacles = new HashMap<>();
@@ -68,15 +69,22 @@ final class NodePlanner {
     /**
      * @param serves whether an instance serves, by the checks of its own version
      * @param mayUpdate whether an instance of an earlier version is to be replaced
+     * @param handsOver whether a new instance starts beside the old one
      */
     NodePlanner(
-            RunSpec app, Requirements wanted, Fleet fleet, Predicate<Instance> serves, Predicate<Instance> mayUpdate) {
+            RunSpec app,
+            Requirements wanted,
+            Fleet fleet,
+            Predicate<Instance> serves,
+            Predicate<Instance> mayUpdate,
+            boolean handsOver) {
         this.app = app;
         this.wanted = wanted;
         this.fleet = fleet;
         this.room = new Room(fleet, Strategy.SPREAD);
         this.serves = serves;
         this.mayUpdate = mayUpdate;
+        this.handsOver = handsOver;
     }
 
     /**
@@ -86,7 +94,6 @@ final class NodePlanner {
     NodePlan plan(List<Instance> instances, Instant askedAt, @Nullable Set<AgentId> preemptable) {
         survey(instances);
         waiting.sort(Comparator.comparing(Instance::since));
-        waiting.stream().skip(vacant).forEach(instance -> stop.put(instance, "every node has its instance"));
         Instant settled = askedAt.minus(app.scheduling().preempts() ? PREEMPTING : SETTLING);
         int passedOver = 0;
         int lost = 0;
@@ -115,10 +122,17 @@ final class NodePlanner {
         }
         int atOnce = Math.max(1, nodes - ReplaceRules.minServing(app.withInstances(nodes)));
         // An update must not cost one node after the other, as it would if others took the room that it frees.
-        List<Instance> restart = surplus.isEmpty() && lost <= atOnce ? restarts(atOnce - down) : List.of();
+        List<Instance> due = surplus.isEmpty() && lost <= atOnce ? restarts(atOnce - down) : List.of();
+        List<Instance> restart = due.stream().filter(one -> !overlaps(one)).toList();
+        int starting = vacant + due.size() - restart.size();
+        waiting.stream().skip(starting).forEach(instance -> stop.put(instance, "every node has its instance"));
         int outdated = replaceable.size() + surplus.size() + (preemptable == null ? next.size() : 0);
         int pending = Math.max(down + outdated, runsNowhere || !fleet.complete() ? 1 : 0);
-        return new NodePlan(Math.max(0, vacant - waiting.size()), stop, restart, pending, obstacles, next);
+        return new NodePlan(Math.max(0, starting - waiting.size()), stop, restart, pending, obstacles, next);
+    }
+
+    private boolean overlaps(Instance old) {
+        return handsOver && serves.test(old);
     }
 
     /** Those that do not serve have nothing to lose. */
@@ -167,6 +181,14 @@ final class NodePlanner {
             changing++;
             return;
         }
+        Optional<Instance> successor = here.stream().filter(this::isCurrent).findFirst();
+        if (here.size() > 1 && successor.isPresent() && handsOver) {
+            changing++;
+            here.stream()
+                    .filter(old -> !old.equals(successor.get()) && serves.test(successor.get()))
+                    .forEach(old -> stop.put(old, "a newer version replaces it"));
+            return;
+        }
         Instance own = here.stream().filter(serves).findFirst().orElse(here.get(0));
         here.stream().filter(other -> !other.id().equals(own.id())).forEach(this::misplaced);
         if (!isCurrent(own)) {
@@ -183,8 +205,10 @@ final class NodePlanner {
             return;
         }
         Node node = Node.of(agent);
-        List<Room.Seat> leaving =
-                here.stream().map(instance -> instance.placed().seat()).toList();
+        List<Room.Seat> leaving = here.stream()
+                .filter(instance -> !instance.equals(own) || !overlaps(own))
+                .map(instance -> instance.placed().seat())
+                .toList();
         Optional<String> obstacle = room.obstacle(wanted, node, leaving);
         if (obstacle.isEmpty()) {
             replaceable.add(own);

@@ -1,10 +1,12 @@
 package io.slipway.scheduler.launch;
 
+import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.placement.Constraints;
 import io.slipway.placement.Node;
 import io.slipway.placement.Requirements;
+import io.slipway.scheduler.deployment.Handover;
 import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.instance.Instance;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +50,10 @@ public record WaitingApp(RunSpec app, Requirements requirements, List<Node> plac
                 .map(app -> {
                     Requirements requirements = gate.access(app).restrict(Requirements.of(app, defaultRoles));
                     List<Node> nodes = currentNodes(core, app, departing);
+                    Optional<Handover> handover = Handover.of(app, core.trees().versions(id));
+                    if (handover.isPresent() && core.split(id).isEmpty()) {
+                        return handingOver(core, handover.get(), requirements, departing);
+                    }
                     return app.isResident() && UniqueHosts.applies(app, core.volumes(id), hosts)
                             ? new WaitingApp(
                                     app,
@@ -56,6 +63,27 @@ public record WaitingApp(RunSpec app, Requirements requirements, List<Node> plac
                             : new WaitingApp(
                                     app, requirements, nodes, core.split(id).isPresent());
                 });
+    }
+
+    /** All versions count for the constraints, except the instances that await their successor. */
+    private static WaitingApp handingOver(
+            SchedulerCore core, Handover handover, Requirements requirements, Predicate<Instance> departing) {
+        RunSpec app = handover.app();
+        List<Instance> all = core.instances(app.id());
+        boolean everyNode = app.scheduling().everyNode();
+        List<Instance> awaiting =
+                everyNode || core.deploymentOf(app.id()).isPresent() ? handover.awaiting(all) : List.of();
+        List<Node> taken = KillOrder.nodes(all.stream()
+                .filter(one -> !awaiting.contains(one) && (everyNode || (one.isActive() && !departing.test(one))))
+                .toList());
+        if (everyNode || awaiting.isEmpty()) {
+            return new WaitingApp(app, requirements, taken, false);
+        }
+        String agents = awaiting.stream()
+                .map(one -> one.placed().agentId().value().replace(".", "\\."))
+                .collect(Collectors.joining("|"));
+        return new WaitingApp(
+                app, requirements.with(new Constraint("@agent", Constraint.Operator.LIKE, agents)), taken, false);
     }
 
     /** Whether a waiting instance gets this version. */

@@ -16,6 +16,7 @@ import io.slipway.scheduler.decision.DeploymentLifecycle;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.Action;
 import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.deployment.Handover;
 import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.deployment.ScaleRules;
@@ -38,6 +39,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -471,21 +473,16 @@ public final class DeploymentReconciler {
         // As in Marathon, only new instances must be ready: an old one may have a readiness check that is wrong.
         int healthy = healthy(app, old);
         Set<InstanceId> freshServing = serving(app, warmups.settled(app, fresh));
-        ReplaceRules rules = ReplaceRules.of(
-                app,
-                new ReplaceRules.Count(
-                        healthy,
-                        old.size() - healthy,
-                        freshServing.size(),
-                        fresh.size() - freshServing.size(),
-                        leaving));
+        ReplaceRules.Count count = new ReplaceRules.Count(
+                healthy, old.size() - healthy, freshServing.size(), fresh.size() - freshServing.size(), leaving);
+        ReplaceRules rules = ReplaceRules.of(app, count);
         schedule(app, rules.start());
         if (byPlan) {
             return;
         }
         boolean down = leaving > 0 || fresh.size() > freshServing.size();
         int stop = drain ? old.size() + freshServing.size() - app.instances() : rules.stop();
-        for (Instance instance : KillOrder.choose(app, old, sentenced, serving, stop)) {
+        for (Instance instance : KillOrder.choose(app, old, first(app, sentenced, freshServing), serving, stop)) {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
             if (app.isResident() && surplus-- <= 0) {
                 down |= restart(app, instance, down && serving.contains(instance.id()), reason);
@@ -495,6 +492,14 @@ public final class DeploymentReconciler {
         }
         KillOrder.choose(app, fresh, sentenced, freshServing, fresh.size() - app.instances())
                 .forEach(instance -> dismiss(app, instance, "the app has more instances than configured"));
+    }
+
+    /** The instances to stop before others: the sentenced ones, and those that have handed over. */
+    private Set<InstanceId> first(RunSpec app, Set<InstanceId> sentenced, Set<InstanceId> freshServing) {
+        Set<InstanceId> first = new HashSet<>(sentenced);
+        Handover.of(app, List.of())
+                .ifPresent(any -> first.addAll(Handover.relieved(core.instances(app.id()), freshServing)));
+        return first;
     }
 
     private void scaleDown(RunSpec app, List<Instance> all, Set<InstanceId> sentenced) {
