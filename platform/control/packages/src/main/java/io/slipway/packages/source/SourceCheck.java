@@ -142,6 +142,9 @@ public final class SourceCheck {
                 "correct the type")));
         options.stream()
                 .filter(option -> !option.hasDefault() && !option.required())
+                // Such an option has lost its default on purpose.
+                .filter(option ->
+                        !config.json().at(option.path() + "/keepsDefault").asBoolean())
                 .forEach(option -> findings.add(Finding.warning(
                         config.path(),
                         config.line(option.path()),
