@@ -2,7 +2,14 @@
 folder:
   name: store
   path: /shop/${env}
-  preview: {expires: 3d, cpus: 1, mem: 1Gi, max: 5}
+  preview:
+    expires: 3d
+    cpus: 1
+    mem: 1Gi
+    max: 5
+    login: {fromSecret: "shop/${env}/login"} # only previews ask for it, with any user name
+secrets:
+  shop/${env}/login: {generate: true}
 packages:
   /shop/${env}/db:
     package: postgresql

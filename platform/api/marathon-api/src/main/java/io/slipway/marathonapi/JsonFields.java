@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An object of a definition is read through the {@link Catalogue}, which has its fields, defaults and choices.
  */
 final class JsonFields {
+    private static final Map<String, String> PROTECTIONS =
+            Map.of("login", "HAPROXY_0_LOGIN", "allow", "HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL");
+
     private final JsonNode node;
     private final String path;
     private final Findings findings;
@@ -387,10 +390,24 @@ final class JsonFields {
     /** Reports every field that was not read. */
     void done() {
         node.fieldNames().forEachRemaining(name -> {
-            if (!known.contains(name)) {
+            if (!known.contains(name) && isProtection(name)) {
+                wrong(
+                        name,
+                        "is of the short form, and the API would leave the app open without it;"
+                                + " use 'slipway deploy', or the label " + PROTECTIONS.get(name));
+            } else if (!known.contains(name)) {
                 findings.unknown(UnknownField.of(path, name, known));
             }
         });
+    }
+
+    /** Whether a field was meant to keep clients out of an app or pod that a load balancer serves. */
+    private boolean isProtection(String name) {
+        return PROTECTIONS.containsKey(name)
+                && node.hasNonNull(name)
+                && node.path("labels")
+                        .propertyStream()
+                        .anyMatch(label -> label.getKey().startsWith(AppDefinition.BALANCER_LABELS));
     }
 
     /** A copy with the known fields that have a value. */

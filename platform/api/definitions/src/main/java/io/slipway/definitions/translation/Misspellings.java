@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the misspelt names that would take a value away from what runs. A file that has always had the mistake takes
- * nothing away, because the running version then has the default. Pure.
+ * nothing away, because the running version then has the default. A misspelt {@code login} or {@code allow} of a
+ * public app always counts. Pure.
  */
 public final class Misspellings {
     private Misspellings() {}
@@ -31,6 +32,12 @@ public final class Misspellings {
                 if (path == null
                         || fault.nearest().isEmpty()
                         || (partial && path.steps().size() == 1)) {
+                    continue;
+                }
+                if (path.steps().size() == 1
+                        && ShortAccess.LABELS.containsKey(fault.nearest().get())
+                        && ShortAccess.isServed(member.path().in(translated.json()))) {
+                    dropping.add(fault.adding(" Without it, " + member.id() + " would be open to everybody"));
                     continue;
                 }
                 Json written = member.path().in(translated.written());

@@ -82,6 +82,7 @@ record ShortForm(Draft draft, Member member) {
         }
         ShortVolume.translate(draft, member);
         hosts();
+        new ShortAccess(draft, member).translate();
         draft.take(at("backup"))
                 .fields()
                 .forEach((field, value) -> Labels.ofBackup(field)
@@ -111,6 +112,7 @@ record ShortForm(Draft draft, Member member) {
                 !labels.get("HAPROXY_0_VHOST").isMissing()
                         && !(labels.get("HAPROXY_GROUP").isMissing()
                                 && labels.get("HAPROXY_0_GROUP").isMissing());
+            case "login", "allow" -> ShortAccess.isSet(field, definition);
             case "backup" -> labels.fields().keySet().stream().anyMatch(name -> name.startsWith("SLIPWAY_BACKUP_"));
             case "tls" -> !labels.get("HAPROXY_0_REDIRECT_TO_HTTPS").isMissing();
             default -> labels.fields().keySet().stream().anyMatch(name -> name.equals(LABELS.get(field)));

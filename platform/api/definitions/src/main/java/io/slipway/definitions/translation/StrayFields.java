@@ -43,7 +43,7 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
     /** Empty if the file has no short fields, or shows that it means them: it has units, or no program without them. */
     public static Optional<StrayFields> of(TranslatedDefinition file, boolean partial) {
         List<FieldPath> fields = fields(file);
-        if (fields.isEmpty()) {
+        if (fields.isEmpty() || protects(file, partial)) {
             return Optional.empty();
         }
         Json rest = file.written();
@@ -59,6 +59,14 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
                 || file.members().stream()
                         .allMatch(member -> hasProgram(member.task().in(without.json())));
         return isLong && runs ? Optional.of(new StrayFields(file, without, partial)) : Optional.empty();
+    }
+
+    /** A field that keeps clients out is never ignored where edge could let them in. */
+    private static boolean protects(TranslatedDefinition file, boolean partial) {
+        return file.members().stream()
+                .filter(member -> partial || ShortAccess.isServed(member.task().in(file.json())))
+                .flatMap(member -> fields(file, member).stream())
+                .anyMatch(field -> ShortAccess.LABELS.containsKey(field.name()));
     }
 
     /** A release below the top of the file is only known by its fault. */

@@ -9,6 +9,7 @@ import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.yaml.Yaml;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds what the field {@code x-slipway} of a service says: fields of an app, in the long or the short form. */
 record Extension(Service service, Draft draft, Target target, Notes notes) {
@@ -56,7 +57,7 @@ record Extension(Service service, Draft draft, Target target, Notes notes) {
         if (fields.has("port") && !checksPort && !fields.has("hosts")) {
             notes.add(get("port"), "'port' has no effect without 'hosts' or 'health'");
         }
-        draft.overlay(fields.without("hosts").without("tls").without("port"));
+        draft.overlay(withoutIdleAccess(fields).without("hosts").without("tls").without("port"));
         if (!service.isJob()) {
             draft.replace(target.longForm(
                     draft.json(), (field, why) -> notes.fail((fields.has(field) ? get(field) : fields).wrong(why))));
@@ -67,6 +68,18 @@ record Extension(Service service, Draft draft, Target target, Notes notes) {
                     Json.array(List.of(draft.get("healthChecks").items().get(0).with("portIndex", checked))),
                     health);
         }
+    }
+
+    /** A local cluster opens ports on loopback only, so the same file works there without edge. */
+    private Yaml withoutIdleAccess(Yaml fields) {
+        if (!target.isLocal()
+                || draft.get("labels").fields().keySet().stream().anyMatch(name -> name.matches("HAPROXY_.*GROUP"))) {
+            return fields;
+        }
+        Stream.of("login", "allow")
+                .filter(fields::has)
+                .forEach(field -> notes.add(get(field), "'" + field + "' has no effect at ports on loopback"));
+        return fields.without("login").without("allow");
     }
 
     /** It holds for all hosts of the service, wherever they come from. */

@@ -61,6 +61,16 @@ class NetworkingTest {
     }
 
     @Test
+    void aLoginGoesOnWithThePortsAtEdgeAndIsLeftOutOnLoopback() {
+        String fields = "ports: ['3000:3000'], x-slipway: {login: {fromSecret: a/key}}";
+        assertThat(app(true, fields)).contains("HAPROXY_0_GROUP:external", "login:{fromSecret:a/key}");
+
+        local = true;
+        assertThat(app(true, fields)).doesNotContain("login");
+        assertThat(notes.lines()).anyMatch(line -> line.contains("'login' has no effect"));
+    }
+
+    @Test
     void guessesNoPortsAndOpensNone() {
         deploy(true, "db: {image: redis, expose: ['7000-7999']}\nworker: {image: i, environment: {URL: 'db:7001'}}");
 

@@ -90,7 +90,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
                 .filter(name -> !reader.uses(name))
                 .forEach(name ->
                         releaser.caller().note("--var " + name + " has no effect: no file contains ${" + name + "}"));
-        return source;
+        return chosen.preview ? PreviewTerms.of(source).protect(source) : source;
     }
 
     /** As they are when what an earlier run has left going on has ended. */

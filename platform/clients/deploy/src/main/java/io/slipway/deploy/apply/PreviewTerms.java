@@ -3,12 +3,18 @@ package io.slipway.deploy.apply;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
+import io.slipway.definitions.translation.Fault;
+import io.slipway.definitions.translation.Kind;
+import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.deploy.apply.kinds.Defaults;
+import io.slipway.deploy.apply.source.Declared;
+import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The field {@code preview} of a folder. Pure.
@@ -35,7 +41,43 @@ record PreviewTerms(Json json) {
     /** As the API takes them. */
     Json sent() {
         return json.with("expires", Json.MISSING)
+                .with("login", Json.MISSING)
                 .with("seconds", json.get("expires").number(0));
+    }
+
+    /** The folder with the preview's login before the hosts and ports of its apps and pods. */
+    Source protect(Source source) {
+        return new Source(
+                source.head(),
+                source.objects().stream()
+                        .map(one ->
+                                one.is(ObjectType.APP, ObjectType.POD) && lacksLogin(one.json()) ? withLogin(one) : one)
+                        .toList(),
+                source.variables());
+    }
+
+    /** A port without a host may not speak HTTP, so {@code allow} is enough for it. */
+    private boolean lacksLogin(Json workload) {
+        Predicate<String> has = ending -> workload.get("labels").fields().keySet().stream()
+                .anyMatch(name -> name.matches("HAPROXY_([0-9]+_)?" + ending));
+        return json.get("login").isObject()
+                && has.test("GROUP")
+                && !has.test("LOGIN")
+                && (has.test("VHOST") || !has.test("BACKEND_NETWORK_ALLOWED_ACL"));
+    }
+
+    private Declared withLogin(Declared one) {
+        TranslatedDefinition translated = TranslatedDefinition.of(
+                one.json().with("login", json.get("login")), one.is(ObjectType.POD) ? Kind.POD : Kind.APP);
+        for (Fault fault : translated.faults()) {
+            if (fault.preventsTranslation()) {
+                throw one.wrong("the login of the preview " + fault.text());
+            }
+        }
+        Json changed = one.json()
+                .with("labels", translated.json().get("labels"))
+                .with("secrets", translated.json().get("secrets"));
+        return new Declared(one.type(), one.id(), changed, one.file(), one.at());
     }
 
     /** Why these apps and pods cannot be in the preview. */
@@ -53,6 +95,10 @@ record PreviewTerms(Json json) {
         }
         for (Json one : workloads) {
             Json labels = one.get("labels");
+            if (lacksLogin(one)) {
+                found.add(one.get("id").text("") + " would be at edge without the login of the preview;"
+                        + " give a service of Compose 'x-slipway: {login: {fromSecret: PATH}}'");
+            }
             if (!labels.get("DCOS_PACKAGE_FRAMEWORK_NAME").isMissing()
                     && labels.get("SLIPWAY_SERVICE_PLANS").isMissing()) {
                 found.add(one.get("id").text("")
