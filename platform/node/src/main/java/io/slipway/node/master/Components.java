@@ -79,6 +79,7 @@ import io.slipway.problems.ProblemsApi;
 import io.slipway.problems.production.ProductionApi;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
+import io.slipway.routing.GrantsApi;
 import io.slipway.routing.RoutesApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
@@ -174,6 +175,7 @@ public final class Components {
             Wiring.running(EndpointsApi.COMPONENT, Components::endpoints),
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
             Wiring.running(RoutesApi.COMPONENT, Components::routes),
+            Wiring.serving(GrantsApi.COMPONENT, NetworkWiring::grants),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
             Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
             Wiring.serving(

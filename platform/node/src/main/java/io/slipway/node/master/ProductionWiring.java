@@ -156,7 +156,8 @@ record ProductionWiring(Foundation base, SharedComponents shared) {
     private static boolean isOnOwnDisk(String location) {
         try {
             return location.startsWith("/")
-                    && BackupLocation.isLocalDisk(Files.getFileStore(Path.of(location)).type());
+                    && BackupLocation.isLocalDisk(
+                            Files.getFileStore(Path.of(location)).type());
         } catch (IOException e) {
             return false; // the problem backup-failed reports a folder that cannot be used
         }
