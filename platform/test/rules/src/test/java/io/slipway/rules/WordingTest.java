@@ -25,7 +25,7 @@ class WordingTest {
     /** They read what the JDK, the system, libraries and other programs say, files of users, or fixed texts of Mesos and Marathon. */
     private static final String OF_OTHERS = """
             AppRules Archives ArtifactException Bucket CassandraAccess Catalogue Certificate ComposeDeployment Connection ConnectorCall Definition Devices
-            DiskFull EtcdServer FailoverTransport FastFailover HostSteps HttpServer Images InfluxApi JsonRows LogContract
+            DiskFull EtcdServer FailoverTransport FastFailover HaProxy HostSteps HttpServer Images InfluxApi JsonRows Lego LogContract
             MavenRepositories NetworkTransport NftPath OneShots OtlpReceiver Probe QueueReason RegistryProblems Restic
             ResticShell SecretCertificates Sops Switchover Upgrade UrlTransport""";
 

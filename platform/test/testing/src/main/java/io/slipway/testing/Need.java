@@ -34,6 +34,8 @@ public enum Need {
             "Glewlwyd (.ci/glewlwyd)",
             programs("sqlite3") + " && \"$HOME/.cache/glewlwyd/usr/bin/glewlwyd\" --version"),
     HAPROXY("HAProxy (apt-get install haproxy)", programs("/usr/sbin/haproxy")),
+    KEEPALIVED("keepalived (apt-get install keepalived)", programs("/usr/sbin/keepalived")),
+    LEGO("lego and BIND (apt-get install lego bind9)", programs("lego", "/usr/sbin/named")),
     HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.V0_1.commit()),
     IMAGES(
             "a registry and programs for images (apt-get install docker-registry redis-tools busybox-static)",

@@ -9,6 +9,7 @@ import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.route.Fault;
+import io.slipway.universe.edge.route.Grants;
 import io.slipway.universe.edge.route.Route;
 import io.slipway.universe.edge.route.RoutePlanner;
 import io.slipway.universe.edge.route.Routes;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,11 +47,15 @@ final class Edge {
     private volatile Routes routes;
     private volatile Map<String, Fault> ownFaults = Map.of();
     private volatile Map<String, Fault> ofLog = Map.of();
+    private volatile Map<String, Fault> lacks = Map.of();
     private long dropped;
     private Instant droppedAt = Instant.EPOCH;
+    private Runnable replan = () -> {};
     private boolean hasApps;
+    private boolean standsBy;
+    private volatile boolean prepared;
     private @Nullable String thumbprint;
-    private List<String> ofAcme = List.of();
+    private Map<String, Fault> ofAcme = Map.of();
     private volatile State state = new State(false, List.of(), List.of(), List.of());
 
     /** @param serves whether HAProxy has started */
@@ -87,24 +93,69 @@ final class Edge {
     }
 
     State state() {
-        return state;
+        return state.with(List.copyOf(lacks.keySet()));
     }
 
     /** Returns who has the ports and hosts that several services ask for. */
-    synchronized Map<String, String> takeApps(List<App> apps) throws InterruptedException {
-        routes = planner.plan(routes, apps);
+    synchronized Map<String, String> takeApps(List<App> apps, Grants grants) throws InterruptedException {
+        replan = () -> routes = planner.plan(routes, apps, grants);
         hasApps = true;
+        if (!standsBy) {
+            replan.run();
+        }
         apply();
         return routes.contested();
     }
 
-    /** @param account the thumbprint for ACME */
-    synchronized void takeCertificates(Map<String, String> texts, String account, List<String> problems)
-            throws IOException, InterruptedException {
-        certificates.update(texts);
-        thumbprint = account;
-        ofAcme = problems;
+    /** Keeps HAProxy from starting, while an instance of another user has its ports. */
+    synchronized void standBy() {
+        standsBy = true;
+    }
+
+    /** Whether it only waits for those ports. */
+    boolean isPrepared() {
+        return prepared;
+    }
+
+    /** The ports are free. */
+    synchronized void begin() throws InterruptedException {
+        standsBy = false;
+        replan.run();
         apply();
+        prepared = false;
+    }
+
+    /** @param account the thumbprint for ACME */
+    synchronized void takeCertificates(
+            Map<String, String> texts, SecretFolder secrets, String account, Map<String, Fault> faults)
+            throws IOException, InterruptedException {
+        certificates.update(texts, secrets, Clock.system().now());
+        thumbprint = account;
+        ofAcme = faults;
+        apply();
+    }
+
+    /** See {@link Certificates#keep}. For the thread that gives it certificates. */
+    void keepCertificates(SecretFolder secrets) {
+        certificates.keep(secrets);
+    }
+
+    /** The apps of each host for which it ends TLS. */
+    Map<String, Set<String>> hosts() {
+        Routes present = routes;
+        Map<String, Set<String>> hosts = new TreeMap<>();
+        for (Route route : present.all()) {
+            route.rules().stream()
+                    .filter(rule -> !rule.isPassedBy(present.all()))
+                    .forEach(rule -> hosts.computeIfAbsent(rule.host(), any -> new TreeSet<>())
+                            .addAll(present.apps().getOrDefault(route.name(), Set.of())));
+        }
+        return hosts;
+    }
+
+    /** What its options need and this node lacks. */
+    void takeLacks(Map<String, Fault> faults) {
+        lacks = faults;
     }
 
     /** All that it cannot do, by its sentence. */
@@ -112,6 +163,7 @@ final class Edge {
         Map<String, Fault> all = new TreeMap<>(routes.faults());
         all.putAll(ownFaults);
         all.putAll(ofLog);
+        all.putAll(lacks);
         return all;
     }
 
@@ -171,16 +223,24 @@ final class Edge {
     private void apply() throws InterruptedException {
         if (!hasApps || thumbprint == null) {
             return;
+        } else if (standsBy) {
+            prepared = true;
+            return;
+        } else if (!state.serves() && routes.all().isEmpty() && haproxy.succeedsRoutes()) {
+            String why = "the new instance would have no routes, so the earlier one stays: no app is for the group '"
+                    + planner.group() + "'. Correct service.group, or set node.overlap=false if this is intended";
+            ownFaults = Map.of(why, new Fault(FaultCode.OTHER, ""));
+            state = new State(false, List.of(), List.of(), List.of(why));
+            return;
         }
+        Instant now = Clock.system().now();
+        List<Certificate> present = certificates.all(now);
         Map<String, Fault> own = new LinkedHashMap<>();
-        Stream.concat(certificates.problems(Clock.system().now()).stream(), ofAcme.stream())
-                .forEach(problem -> own.put(problem, new Fault(FaultCode.CERTIFICATE_FAILING, "")));
+        certificates.problems(now).forEach(problem -> own.put(problem, new Fault(FaultCode.CERTIFICATE_FAILING, "")));
+        own.putAll(ofAcme);
         boolean serves = state.serves();
         try {
-            balancer.apply(
-                    ports.with(
-                            certificates.all().stream().map(Certificate::file).toList(), thumbprint),
-                    routes.all());
+            balancer.apply(ports.with(present.stream().map(Certificate::file).toList(), thumbprint), routes.all());
             serves = true;
         } catch (IOException e) {
             own.put(
@@ -192,17 +252,16 @@ final class Edge {
                 .forEach(problem -> LOG.warn("{}", problem));
         // ACME reports its own failures, and a trusted proxy may end TLS.
         if (thumbprint.isEmpty() && ports.settings().proxies().trusted().isEmpty()) {
-            own.putAll(redirectsWithoutCertificate());
+            own.putAll(redirectsWithoutCertificate(present));
         }
         ownFaults = own;
         List<String> problems =
                 Stream.concat(routes.problems().stream(), own.keySet().stream()).toList();
-        state = new State(serves, routes.all(), certificates.all(), problems);
+        state = new State(serves, routes.all(), present, problems);
     }
 
-    private Map<String, Fault> redirectsWithoutCertificate() {
+    private Map<String, Fault> redirectsWithoutCertificate(List<Certificate> present) {
         Map<String, Fault> faults = new TreeMap<>();
-        List<Certificate> present = certificates.all();
         for (Route route : routes.all()) {
             String app = route.service().startsWith("/") ? route.service() : ""; // a deployment group has several
 

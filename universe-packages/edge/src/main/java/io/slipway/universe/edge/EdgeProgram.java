@@ -1,46 +1,46 @@
 package io.slipway.universe.edge;
 
-import com.sun.net.httpserver.HttpExchange;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.files.FileTree;
-import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.jdk.LaunchMechanism;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
-import io.slipway.runtime.web.ServiceLogin;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.health.HealthServer;
-import io.slipway.universe.edge.haproxy.Balancer;
+import io.slipway.universe.edge.floating.FloatingAddress;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.route.App;
-import io.slipway.universe.edge.route.Route;
+import io.slipway.universe.edge.route.Fault;
+import io.slipway.universe.edge.route.Grants;
 import io.slipway.universe.edge.tls.Acme;
 import io.slipway.universe.edge.tls.Certificates;
+import io.slipway.universe.edge.tls.Lego;
+import io.slipway.universe.edge.tls.Wish;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
+import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,69 +49,70 @@ import org.slf4j.LoggerFactory;
 public final class EdgeProgram {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeProgram.class);
     private static final String OWNERS = "owners";
-    private static final String ANSWERS = "answers-" + Sha256.of(setting("MESOS_TASK_ID", ""));
     private static final long RETRY_MS = 250;
+    private static final long STANDBY_MS = 10;
+    private static final long INSTANCES_MS = 3000;
+    private static final Duration ANSWER = Duration.ofSeconds(1);
 
     /** Many tasks change at once in a deployment. */
     private static final long GATHER_MS = 50;
 
     private final HttpTransport connection = TaskConnection.of(Map.of(
-            "SLIPWAY_URL",
-            setting("SLIPWAY_URL", ""),
-            "SLIPWAY_TOKEN",
-            setting("SLIPWAY_ACCOUNT_TOKEN", setting("SLIPWAY_TOKEN", ""))));
+            "SLIPWAY_URL", Environment.get("SLIPWAY_URL", ""),
+            "SLIPWAY_TOKEN", Environment.get("SLIPWAY_ACCOUNT_TOKEN", Environment.get("SLIPWAY_TOKEN", ""))));
     private final LastAnswers cluster;
+    private final SlipwayClient client;
     private final SecretFolder secrets;
     private final HaProxy haproxy;
     private final Edge edge;
     private final TrafficReports reports;
+    private final Extras extras;
     private Map<String, String> owners;
     private String version = "";
+    private volatile Grants grants = Grants.NONE;
 
-    private EdgeProgram(Front ports, HaProxy haproxy) throws IOException {
-        this.cluster = new LastAnswers(connection, haproxy.folder().resolve(ANSWERS));
-        this.secrets = SecretFolder.of(
-                new SlipwayClient(cluster).secrets(),
-                setting("MARATHON_APP_ID", "/edge").substring(1));
+    private EdgeProgram(Front ports, HaProxy haproxy, Path answers) throws IOException, InterruptedException {
+        this.cluster = new LastAnswers(connection, answers);
+        this.client = new SlipwayClient(cluster);
+        this.secrets = SecretFolder.of(client.secrets(), Environment.app().substring(1));
         this.haproxy = haproxy;
         this.owners = secrets.find(OWNERS).map(Json::parse).orElse(Json.object()).fields().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().text("")));
-        this.edge = new Edge(ports, setting("EDGE_GROUP", "external"), haproxy, owners);
-        this.reports = new TrafficReports(cluster, edge, setting("HOST", "127.0.0.1"), setting("MESOS_TASK_ID", ""));
+        this.edge = new Edge(ports, Environment.get("EDGE_GROUP", "external"), haproxy, owners);
+        this.reports = new TrafficReports(cluster, edge, Environment.get("HOST", "127.0.0.1"), Environment.task());
+        this.extras = Extras.of(ports, haproxy.folder(), new Lego(Environment.dns(), haproxy.folder(), secrets));
     }
 
     /** Runs until it is stopped or HAProxy ends. */
     public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
         LaunchMechanism.choose();
-        Front ports = new Front(
-                setting("EDGE_ADDRESS", "*"),
-                Integer.parseInt(setting("EDGE_HTTP_PORT", "80")),
-                Integer.parseInt(setting("EDGE_HTTPS_PORT", "443")),
-                List.of(),
-                "",
-                Settings.read(EdgeProgram::setting));
-        for (int port : List.of(ports.httpPort(), ports.httpsPort())) {
-            if (!Balancer.isFree(ports.address(), port)) {
-                exit("cannot listen at " + ports.address() + ":" + port + ": it is in use, or this user may not;"
-                        + " change the options listen.http-port and listen.https-port, or service.user");
-            }
-        }
-        String configured = setting("EDGE_HAPROXY", HaproxyLocation.USUAL);
-        String program = HaproxyLocation.find(configured, setting("PATH", ""), Files::isExecutable)
+        Front ports = Environment.front();
+        String configured = Environment.get("EDGE_HAPROXY", HaproxyLocation.USUAL);
+        String program = HaproxyLocation.find(configured, Environment.get("PATH", ""), Files::isExecutable)
                 .orElse(configured);
         if (!Files.isExecutable(Path.of(program))) {
             exit("there is no program " + program + " on this agent; install HAProxy 2.6 or later"
                     + " (apt-get, dnf or brew install haproxy), or change the option service.haproxy");
         }
-        if (!setting("EDGE_ACME_CA", "").isEmpty()) {
-            SSLContext.setDefault(Acme.trusting(setting("EDGE_ACME_CA", "")));
+        if (!Environment.dns().authority().isEmpty()) {
+            SSLContext.setDefault(Acme.trusting(Environment.dns().authority()));
         }
-        HaProxy haproxy = new HaProxy(program, privateFolder(ports));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy), "stop"));
+        PrivateFolder folder = PrivateFolder.create(ports);
+        HaProxy haproxy = new HaProxy(program, folder.path());
+        folder.predecessor().ifPresent(haproxy::succeed);
+        AtomicReference<Optional<FloatingAddress>> floating = new AtomicReference<>(Optional.empty());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy, floating.get()), "stop"));
         check(ports.settings(), haproxy);
+        List<Integer> closed = closedPorts(ports, haproxy);
+        if (closed.isEmpty()) {
+            folder.removeLeftovers(ports);
+        }
         try {
-            new EdgeProgram(ports, haproxy).run();
+            EdgeProgram running = new EdgeProgram(ports, haproxy, folder.answers());
+            floating.set(running.extras.floating());
+            running.checkPorts(ports, closed);
+            running.run(ports);
         } catch (ClientException e) {
             exit(
                     e.status() == 401 || e.status() == 403
@@ -120,24 +121,31 @@ public final class EdgeProgram {
         }
     }
 
-    /**
-     * Not in the sandbox: whoever may read its files would get the private keys. It removes the folders of killed
-     * instances with the same port, which is free, so they have ended.
-     */
-    private static Path privateFolder(Front ports) throws IOException {
-        Path parent = Path.of(Files.isWritable(Path.of("/dev/shm")) ? "/dev/shm" : "/tmp");
-        String prefix = "slipway-edge-" + ports.address().replace("*", "any") + "-" + ports.httpPort() + "-";
-        Path folder = Files.createTempDirectory(parent, prefix);
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, prefix + "*")) {
-            for (Path other : all) {
-                if (!other.equals(folder)
-                        && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(folder))) {
-                    LastAnswers.inherit(other.resolve(ANSWERS), folder.resolve(ANSWERS));
-                    FileTree.delete(other);
-                }
+    private static List<Integer> closedPorts(Front ports, HaProxy haproxy) {
+        return Stream.of(ports.httpPort(), ports.httpsPort())
+                .filter(port -> !haproxy.canListen(ports, port))
+                .toList();
+    }
+
+    /** Processes of different users cannot share a port. So it gets ready, and listens when the other has stopped. */
+    private void checkPorts(Front ports, List<Integer> closed) {
+        for (int port : closed) {
+            if (!HaProxy.isTaken(ports, port) || !isOfEarlierInstance(port)) {
+                exit("cannot listen at " + ports.address() + ":" + port + ": it is in use, or this user may not;"
+                        + " change the options listen.http-port and listen.https-port, or service.user");
             }
+            edge.standBy();
         }
-        return folder;
+    }
+
+    private boolean isOfEarlierInstance(int port) {
+        return client.apps().tasks(Environment.app()).stream()
+                .filter(task -> !task.id().equals(Environment.task())
+                        && task.agentId().equals(Environment.get("MESOS_AGENT_ID", "")))
+                .map(task ->
+                        client.apps().version(Environment.app(), task.version()).get("env"))
+                .flatMap(env -> Stream.of(env.get("EDGE_HTTP_PORT"), env.get("EDGE_HTTPS_PORT")))
+                .anyMatch(own -> own.text("").equals(String.valueOf(port)));
     }
 
     private static void check(Settings settings, HaProxy haproxy) throws InterruptedException {
@@ -154,89 +162,96 @@ public final class EdgeProgram {
         }
     }
 
-    private static String setting(String name, String otherwise) {
-        String value = System.getenv().getOrDefault(name, "");
-        return value.isBlank() ? otherwise : value.strip();
-    }
-
     private static void exit(String reason) {
         System.err.println(reason);
         System.exit(2);
     }
 
-    private static void stop(HaProxy haproxy) {
-        if (haproxy.hasEnded()) {
-            return; // a crash: the next start needs the answers, and removes the folder
+    /** The address goes first, so that no new connection comes here. */
+    private static void stop(HaProxy haproxy, Optional<FloatingAddress> floating) {
+        long start = Clock.system().nanoTime();
+        boolean crashed = haproxy.hasEnded();
+        floating.ifPresent(address -> attempt("hand over the address", () -> address.leave(!crashed)));
+        if (crashed) {
+            return; // the next start needs the answers, and removes the folder
         }
+        attempt(
+                "stop HAProxy",
+                () -> haproxy.stop(
+                        Environment.stopLimit().minusNanos(Clock.system().nanoTime() - start)));
+        floating.ifPresent(address -> attempt("end the handover", address::finish));
+        attempt("remove " + haproxy.folder(), () -> FileTree.delete(haproxy.folder()));
+    }
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private static void attempt(String what, Step step) {
         try {
-            haproxy.close();
-            FileTree.delete(haproxy.folder());
+            step.run();
         } catch (IOException e) {
-            LOG.warn("cannot remove {}", haproxy.folder(), e);
+            LOG.warn("cannot {}", what, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void run() throws InterruptedException {
-        String directory = setting("EDGE_ACME_DIRECTORY", "");
-        Optional<Acme> acme = Optional.of(new Acme(
-                        new Acme.Settings(
-                                directory,
-                                setting("EDGE_ACME_EMAIL", ""),
-                                setting("SLIPWAY_INSTANCE_INDEX", "0").equals("0")),
-                        secrets))
-                .filter(any -> !directory.isEmpty());
-        long interval = TimeUnit.SECONDS.toMillis(Long.parseLong(setting("EDGE_CERTIFICATE_SECONDS", "60")));
-        repeat("apps", this::followApps);
-        repeat("tasks that hang", new HangProbes(edge)::round);
-        repeat("reports of traffic", () -> {
-            reports.send();
-            return 0L;
-        });
-        repeat("certificates", () -> followCertificates(acme) || !edge.state().serves() ? RETRY_MS : interval);
-        HealthServer server = HealthServer.start(
-                setting("HOST", "127.0.0.1"),
-                Integer.parseInt(setting("PORT0", "0")),
-                () -> edge.state().serves()
-                        ? Optional.empty()
-                        : Optional.of("HAProxy has not started " + edge.state().problems()));
-        server.serve("/status", this::serveStatus);
+    private void run(Front ports) throws InterruptedException {
+        Optional<Acme> acme = Optional.of(Environment.acme())
+                .filter(settings -> !settings.directory().isEmpty())
+                .map(settings -> new Acme(settings, secrets, extras.lego(), this::isFirst));
+        long interval = TimeUnit.SECONDS.toMillis(Long.parseLong(Environment.get("EDGE_CERTIFICATE_SECONDS", "60")));
+        HealthServer server = new StatusServer(edge, haproxy, reports, extras).start();
         try (server) {
+            extras.floating().ifPresent(this::startFloating);
+            repeat("apps", this::followApps);
+            repeat("tasks that hang", new HangProbes(edge)::round);
+            repeat("reports of traffic", () -> {
+                reports.send();
+                return 0L;
+            });
+            repeat(
+                    "certificates",
+                    () -> followCertificates(acme) || !(edge.state().serves() || edge.isPrepared())
+                            ? RETRY_MS
+                            : interval);
             while (!haproxy.hasEnded()) {
-                if (edge.state().serves()) {
+                if (edge.state().serves()
+                        && extras.floating().map(FloatingAddress::isInformed).orElse(true)) {
                     cluster.stopReplaying();
                 }
-                Pause.sleep(Duration.ofMillis(RETRY_MS));
+                edge.takeLacks(extras.faults());
+                if (edge.isPrepared() && closedPorts(ports, haproxy).isEmpty()) {
+                    edge.begin();
+                }
+                Pause.sleep(Duration.ofMillis(edge.isPrepared() ? STANDBY_MS : RETRY_MS));
             }
         }
         exit("HAProxy has ended");
     }
 
-    /** It has the routes of all teams. */
-    private void serveStatus(HttpExchange exchange) throws IOException {
-        String password = setting("EDGE_STATUS_PASSWORD", "");
-        String login = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "");
-        if (password.isEmpty() || ServiceLogin.accepts(password, login)) {
-            HealthServer.send(exchange, 200, status().toString());
-        } else {
-            exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"edge\"");
-            HealthServer.send(
-                    exchange,
-                    401,
-                    Json.object()
-                            .with(
-                                    "message",
-                                    "ask a master at /service/NAME/status, or log in as " + ServiceLogin.USER
-                                            + " with the password in the secret NAME/password")
-                            .toString());
-        }
+    private void startFloating(FloatingAddress address) {
+        Callable<Long> instances = () -> {
+            address.takeInstances(client.apps().tasks(Environment.app()).stream()
+                    .filter(task -> !task.id().equals(Environment.task())
+                            && !task.ports().isEmpty())
+                    .map(task -> URI.create(
+                            "http://" + task.host() + ":" + task.ports().get(0)))
+                    .toList());
+            return INSTANCES_MS;
+        };
+        repeat("other instances", instances);
+        repeat("floating addresses", () -> address.round(edge.isPrepared() || haproxy.answers(ANSWER)));
     }
 
-    private Json status() throws IOException {
-        return StatusPage.of(
-                        setting("HOST", ""),
-                        edge.state().with(reports.problems()),
-                        edge.state().serves() ? haproxy.statistics() : List.of())
-                .with("faults", TrafficReports.faults(edge));
+    /** One instance orders certificates. The newest has the present options, and no update is about to stop it. */
+    private boolean isFirst() {
+        return client.apps().tasks(Environment.app()).stream()
+                .filter(Task::running)
+                .max(Comparator.comparing(Task::stagedAt).thenComparing(Task::id))
+                .filter(task -> task.id().equals(Environment.task()))
+                .isPresent();
     }
 
     /** @param step returns the milliseconds until its next run */
@@ -263,15 +278,19 @@ public final class EdgeProgram {
     }
 
     private long followApps() throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        HttpResponse.Full response = cluster.send(HttpRequest.get("/net/v1/endpoints?since=" + version))
-                .get(15, TimeUnit.SECONDS);
+        HttpResponse.Full response = get("/net/v1/endpoints?since=" + version);
         if (response.status() != 200) {
             throw new IOException("the cluster has answered " + response.status());
         }
         Json page = Json.parse(response.body());
-        Map<String, String> contested = edge.takeApps(page.get("apps").items().stream()
+        List<App> apps = page.get("apps").items().stream()
                 .flatMap(app -> App.versions(app).stream())
-                .toList());
+                .toList();
+        if (apps.stream().anyMatch(App::hasLogin)
+                || !extras.lego().settings().provider().isEmpty()) {
+            grants = readGrants();
+        }
+        Map<String, String> contested = edge.takeApps(apps, grants);
         version = page.get("version").text("");
         if (!contested.equals(owners)) { // for other instances, and for the next start
             secrets.put(
@@ -285,20 +304,41 @@ public final class EdgeProgram {
         return GATHER_MS;
     }
 
-    /** Returns whether it has ordered one, which the next run takes. */
+    private Grants readGrants() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        HttpResponse.Full response = get("/net/v1/grants");
+        return switch (response.status()) {
+            case 200 -> Grants.of(Json.parse(response.body()));
+            case 403 ->
+                new Grants(List.of(), Map.of(), "this load balancer may not read logins; name it edge or edge/NAME");
+            case 404 -> new Grants(List.of(), Map.of(), "the masters are older than 0.4.0");
+            default -> throw new IOException("the cluster has answered " + response.status());
+        };
+    }
+
+    private HttpResponse.Full get(String path) throws InterruptedException, ExecutionException, TimeoutException {
+        return cluster.send(HttpRequest.get(path)).get(15, TimeUnit.SECONDS);
+    }
+
+    /** Returns whether it has ordered one or has failed to, which the next run shows. */
     private boolean followCertificates(Optional<Acme> acme) throws IOException, InterruptedException {
+        Map<String, Fault> faults = acme.map(Acme::faults).orElse(Map.of());
         edge.takeCertificates(
                 Certificates.read(secrets),
+                secrets,
                 acme.isEmpty() ? "" : acme.get().thumbprint(),
-                acme.map(Acme::problems).orElse(List.of()));
-        Edge.State state = edge.state();
-        Set<String> hosts = state.routes().stream()
-                .flatMap(route -> route.rules().stream())
-                .filter(rule -> !rule.isPassedBy(state.routes()))
-                .map(Route.Rule::host)
-                .collect(Collectors.toCollection(TreeSet::new));
+                faults);
+        if (!edge.state().serves()) {
+            return false;
+        }
+        edge.keepCertificates(secrets);
+        List<Wish> wishes =
+                Wish.all(edge.hosts(), grants, extras.lego().settings().domains());
         return acme.isPresent()
-                && state.serves()
-                && acme.get().renew(hosts, state.certificates(), Clock.system().now());
+                && (acme.get()
+                                .renew(
+                                        wishes,
+                                        edge.state().certificates(),
+                                        Clock.system().now())
+                        || !acme.get().faults().equals(faults));
     }
 }

@@ -47,7 +47,7 @@ final class LastAnswers implements HttpTransport {
 
     @Override
     public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
-        if (!request.method().equals("GET")) {
+        if (!request.method().equals("GET") || request.query().first("version").isPresent()) {
             return cluster.send(request);
         }
         Path file = folder.resolve(

@@ -12,8 +12,14 @@ public interface SecretFolder {
     /** The value of one. */
     Optional<String> find(String name);
 
+    /** Its earlier values, the latest first. */
+    List<String> earlier(String name);
+
     /** Creates or changes one. */
     void put(String name, String value);
+
+    /** Deletes one that nothing uses. */
+    void remove(String name);
 
     /** Those in the store of a cluster. */
     static SecretFolder of(Secrets store, String path) {
@@ -26,6 +32,19 @@ public interface SecretFolder {
             @Override
             public Optional<String> find(String name) {
                 return store.find(path + "/" + name);
+            }
+
+            @Override
+            public List<String> earlier(String name) {
+                return store.describe(path + "/" + name).stream()
+                        .flatMap(secret -> secret.versions().stream().skip(1))
+                        .map(version -> store.value(path + "/" + name, version.number()))
+                        .toList();
+            }
+
+            @Override
+            public void remove(String name) {
+                store.remove(path + "/" + name);
             }
 
             @Override

@@ -12,6 +12,7 @@ import io.slipway.universe.edge.route.Routes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,8 @@ import java.util.concurrent.TimeoutException;
 
 /** Tells the leader about the tasks that it asks for: stops and releases wait for this. For one thread. */
 final class TrafficReports {
+    private static final Set<FaultCode> CRITICAL = Set.of(FaultCode.NOT_APPLIED, FaultCode.ADDRESS_FAILING);
+
     private final HttpTransport cluster;
     private final Edge edge;
     private final String id = UUID.randomUUID().toString();
@@ -75,7 +78,7 @@ final class TrafficReports {
                 .map(fault -> Json.object()
                         .with("app", fault.getValue().app())
                         .with("reason", fault.getKey())
-                        .with("critical", fault.getValue().code() == FaultCode.NOT_APPLIED)
+                        .with("critical", CRITICAL.contains(fault.getValue().code()))
                         .with("code", fault.getValue().code().text())
                         .with("service", fault.getValue().service())
                         .with("claim", fault.getValue().claim()))

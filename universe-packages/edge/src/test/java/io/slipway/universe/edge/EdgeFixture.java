@@ -9,6 +9,7 @@ import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.route.Grants;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,6 +38,7 @@ abstract class EdgeFixture {
 
     final List<HttpServer> servers = new ArrayList<>();
     final Map<Integer, Integer> weights = new HashMap<>();
+    final MemorySecrets secrets = new MemorySecrets(1);
     final int http = Ports.free();
     final int https = Ports.free();
 
@@ -45,6 +47,7 @@ abstract class EdgeFixture {
 
     HaProxy haproxy;
     Edge edge;
+    Grants grants = Grants.NONE;
     Duration responseTime = Duration.ofHours(1);
 
     EdgeFixture() throws IOException {}
@@ -64,7 +67,7 @@ abstract class EdgeFixture {
                 "external",
                 haproxy,
                 Map.of());
-        edge.takeCertificates(Map.of(), "", List.of());
+        edge.takeCertificates(Map.of(), secrets, "", Map.of());
     }
 
     @AfterEach
@@ -115,7 +118,7 @@ abstract class EdgeFixture {
     }
 
     void route(App... apps) throws InterruptedException {
-        edge.takeApps(List.of(apps));
+        edge.takeApps(List.of(apps), grants);
         assertThat(edge.state().problems()).allMatch(problem -> problem.contains("redirects to HTTPS"));
     }
 

@@ -13,6 +13,7 @@ import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.route.Fault;
+import io.slipway.universe.edge.route.Grants;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -192,7 +193,7 @@ class EdgeTest extends EdgeFixture {
                 .hasSize(1);
         assertThat(answers(port, 40)).containsOnly("old /x/y [http]", "new /x/y null");
 
-        edge.takeApps(List.of(old, app("/web", "VHOST=a;BALANCE=least-conn", fresh)));
+        edge.takeApps(List.of(old, app("/web", "VHOST=a;BALANCE=least-conn", fresh)), Grants.NONE);
         assertThat(answers(http, 10)).containsOnly("old /x/y [http]");
         assertThat(edge.refused()).singleElement().asString().contains("HAPROXY_0_BALANCE is 'least-conn'");
     }
@@ -345,11 +346,11 @@ class EdgeTest extends EdgeFixture {
     @Test
     void reportsARedirectToHttpsWithoutACertificate() throws IOException, InterruptedException {
         route(app("/safe", "VHOST=safe.example;REDIRECT_TO_HTTPS=true"), app("/web", "VHOST=www.example"));
-        edge.takeCertificates(Map.of(), "", List.of());
+        edge.takeCertificates(Map.of(), secrets, "", Map.of());
         assertThat(edge.faults().values())
                 .containsExactly(new Fault(FaultCode.CERTIFICATE_MISSING, "/safe", "", "safe.example"));
 
-        edge.takeCertificates(Map.of(), "acme", List.of());
+        edge.takeCertificates(Map.of(), secrets, "acme", Map.of());
         assertThat(edge.faults()).isEmpty();
     }
 

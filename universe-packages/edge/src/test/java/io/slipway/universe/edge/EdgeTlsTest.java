@@ -11,7 +11,9 @@ import io.slipway.testing.SlowTest;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Settings;
+import io.slipway.universe.edge.route.Grants;
 import io.slipway.universe.edge.tls.Acme;
+import io.slipway.universe.edge.tls.Certificates;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -22,6 +24,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +42,16 @@ class EdgeTlsTest extends EdgeFixture {
     EdgeTlsTest() throws IOException {}
 
     private String certificate(String host) throws IOException, InterruptedException {
+        return certificate(host, 30);
+    }
+
+    private String certificate(String host, int days) throws IOException, InterruptedException {
         Process openssl = new ProcessBuilder(
                         "openssl",
                         "req",
                         "-x509",
+                        "-days",
+                        String.valueOf(days),
                         "-newkey",
                         "ec",
                         "-pkeyopt",
@@ -68,8 +78,8 @@ class EdgeTlsTest extends EdgeFixture {
                 "external",
                 process,
                 Map.of());
-        server.takeCertificates(Map.of("own", pem), "", List.of());
-        server.takeApps(List.of(app("/inner", "VHOST=" + hosts, backend("passed"))));
+        server.takeCertificates(Map.of("own", pem), secrets, "", Map.of());
+        server.takeApps(List.of(app("/inner", "VHOST=" + hosts, backend("passed"))), Grants.NONE);
         return port;
     }
 
@@ -90,7 +100,7 @@ class EdgeTlsTest extends EdgeFixture {
                     .as("edge needs no certificate")
                     .endsWith("passed / [https]");
 
-            edge.takeCertificates(Map.of("edges", edges), "print", List.of());
+            edge.takeCertificates(Map.of("edges", edges), secrets, "print", Map.of());
             assertThat(edge.state().problems()).isEmpty();
             assertThat(secure("OWN.example", own)).endsWith("passed / [https]");
             assertThat(secure("a.own.example", own)).endsWith("passed / [https]");
@@ -128,7 +138,7 @@ class EdgeTlsTest extends EdgeFixture {
             throws IOException, InterruptedException, GeneralSecurityException {
         String one = certificate("one.example");
         String two = certificate("*.two.example");
-        edge.takeCertificates(Map.of("one", one, "two", "\uFEFF" + two.replace("\n", "\r\n")), "", List.of());
+        edge.takeCertificates(Map.of("one", one, "two", "\uFEFF" + two.replace("\n", "\r\n")), secrets, "", Map.of());
         route(app("/web", "VHOST=one.example,a.two.example;USE_HSTS=true", backend("web")));
         assertThat(secure("one.example", one))
                 .contains("strict-transport-security")
@@ -138,7 +148,7 @@ class EdgeTlsTest extends EdgeFixture {
         String next = certificate("one.example");
         int end = two.indexOf("-----BEGIN CERTIFICATE");
         String otherKey = next.substring(0, next.indexOf("-----BEGIN CERTIFICATE")) + two.substring(end);
-        edge.takeCertificates(Map.of("one", next, "two", otherKey, "three", "text"), "", List.of());
+        edge.takeCertificates(Map.of("one", next, "two", otherKey, "three", "text"), secrets, "", Map.of());
 
         assertThat(secure("one.example", next)).endsWith("web / [https]");
         assertThat(secure("a.two.example", two)).endsWith("web / [https]");
@@ -152,11 +162,40 @@ class EdgeTlsTest extends EdgeFixture {
     }
 
     @Test
+    void aGoodCertificateOutlastsWrongValuesAndRestarts() throws IOException, InterruptedException {
+        String good = certificate("one.example");
+        secrets.put("certificates/one", good);
+        secrets.put("certificates/one", "wrong");
+        Certificates first = started(Instant.now());
+        assertThat(first.all(Instant.now())).as("from the history").hasSize(1);
+
+        first.keep(secrets);
+        secrets.put("certificates/one", "wrong again");
+        Certificates second = started(Instant.now());
+        assertThat(second.all(Instant.now())).as("beyond the history").isEqualTo(first.all(Instant.now()));
+        assertThat(second.problems(Instant.now())).singleElement().asString().contains("its earlier value stays");
+
+        secrets.put("certificates/one", certificate("one.example", 1));
+        Instant later = Instant.now().plus(Duration.ofDays(2));
+        assertThat(started(later).all(later)).as("beside one that has expired").isEqualTo(first.all(later));
+        assertThat(started(later).problems(later)).singleElement().asString().contains("it is only valid from");
+
+        started(Instant.now()).keep(secrets);
+        assertThat(secrets.list("kept")).isEmpty();
+    }
+
+    private Certificates started(Instant now) throws IOException, InterruptedException {
+        Certificates fresh = new Certificates(haproxy);
+        fresh.update(Certificates.read(secrets), secrets, now);
+        return fresh;
+    }
+
+    @Test
     void speaksHttp2WithClientsAndWithTasks() throws IOException, InterruptedException, GeneralSecurityException {
 
         String own = certificate("localhost");
         int inner = Ports.free(); // HAProxy itself is the task that speaks HTTP/2
-        edge.takeCertificates(Map.of("own", own), "", List.of());
+        edge.takeCertificates(Map.of("own", own), secrets, "", Map.of());
         try (ServerSocket raw = new ServerSocket(0, 50, LOOPBACK)) {
             route(
                     app("/grpc", "VHOST=localhost;BACKEND_PROTOCOL=h2", inner),
@@ -210,7 +249,7 @@ class EdgeTlsTest extends EdgeFixture {
     void takesTheProxyProtocolAtAllPorts() throws IOException, InterruptedException, GeneralSecurityException {
         configure(Map.of("EDGE_TRUSTED_PROXIES", "127.0.0.0/8", "EDGE_PROXY_PROTOCOL", "true"));
         String own = certificate("a");
-        edge.takeCertificates(Map.of("own", own), "", List.of());
+        edge.takeCertificates(Map.of("own", own), secrets, "", Map.of());
         int port = Ports.free();
         route(
                 app("/web", "VHOST=a", backend("web")),
@@ -241,7 +280,7 @@ class EdgeTlsTest extends EdgeFixture {
         assertThatThrownBy(() -> haproxy.checkAuthority("text")).isInstanceOf(IOException.class);
         haproxy.checkAuthority(authority);
         configure(Map.of("EDGE_TASK_CA", authority));
-        edge.takeCertificates(Map.of("known", known, "other", certificate("other.example")), "", List.of());
+        edge.takeCertificates(Map.of("known", known, "other", certificate("other.example")), secrets, "", Map.of());
         String tls = "VHOST=known.example;PATH=/%1$s;HTTP_BACKEND_PROXYPASS_PATH=/%1$s;BACKEND_TLS=";
         // HAProxy's own port for HTTPS is the task.
         route(

@@ -9,6 +9,7 @@ import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
 import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.route.Grants;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -79,11 +80,13 @@ class LostBackendsTest extends EdgeFixture {
     }
 
     private void routeUnreachable(int port, String replacement) throws InterruptedException {
-        edge.takeApps(App.versions(
-                Json.parse("""
+        edge.takeApps(
+                App.versions(Json.parse(
+                        """
                 {"id":"/db","labels":{"HAPROXY_GROUP":"external","HAPROXY_0_VHOST":"a"},"servicePorts":[0],
                  "unreachable":[{"task":"old","host":"127.0.0.1","ports":[%d],"state":"READY"}],
-                 "endpoints":[{"task":"new","host":"127.0.0.1","ports":[%d],"state":"%s"}]}""".formatted(port, servers.get(0).getAddress().getPort(), replacement))));
+                 "endpoints":[{"task":"new","host":"127.0.0.1","ports":[%d],"state":"%s"}]}""".formatted(port, servers.get(0).getAddress().getPort(), replacement))),
+                Grants.NONE);
     }
 
     @Test

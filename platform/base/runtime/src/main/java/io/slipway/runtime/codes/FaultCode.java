@@ -9,6 +9,7 @@ public enum FaultCode implements Code {
     HOST_UNRESOLVED,
     CERTIFICATE_MISSING,
     CERTIFICATE_FAILING,
+    ADDRESS_FAILING,
     NOT_APPLIED,
     LOG_DROPPED,
     OTHER

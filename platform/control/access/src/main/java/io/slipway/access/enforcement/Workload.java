@@ -43,9 +43,10 @@ record Workload(PathId path, String kind, Origin origin, List<Wish> wishes) {
                 "spark",
                 "timeseries");
 
-        /** Labels can only lower what a workload gets, so it does not matter who has set them. */
+        /** No label gives more than a workload without any gets, so it does not matter who has set them. */
         static Origin of(Map<String, String> labels) {
-            return labels.containsKey("SLIPWAY_CONFINED") || BUNDLED.contains(labels.getOrDefault(PACKAGE_LABEL, ""))
+            boolean bundled = BUNDLED.contains(labels.getOrDefault(PACKAGE_LABEL, ""));
+            return labels.containsKey("SLIPWAY_CONFINED") || (bundled && !labels.containsKey("SLIPWAY_NEEDS_ROOT"))
                     ? PACKAGE
                     : ANYBODY;
         }

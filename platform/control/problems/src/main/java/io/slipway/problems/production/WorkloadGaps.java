@@ -89,7 +89,13 @@ final class WorkloadGaps {
         Map<String, Gap> found = new TreeMap<>();
         for (RunSpec spec : facts.specs()) {
             if (spec.instances() > 0) {
-                Stream.of(edge(facts, spec), healthCheck(spec), login(facts, spec), confinement(facts, spec))
+                Stream.of(
+                                edge(facts, spec),
+                                address(facts, spec),
+                                healthCheck(spec),
+                                plainLogin(spec),
+                                login(facts, spec),
+                                confinement(facts, spec))
                         .flatMap(Optional::stream)
                         .forEach(gap -> found.putIfAbsent(gap.id(), gap));
             }
@@ -102,15 +108,41 @@ final class WorkloadGaps {
             return Optional.empty();
         }
         String cause = "it runs on one host, and all public traffic stops when that does";
-        if (facts.agents().size() < 2 || spec.instances() > 1) {
+        if (facts.agents().size() < 2 || spec.instances() > 1 || spec.isOnEveryNode()) {
             return Optional.of(Gap.of(
                     "one-edge",
                     installation(spec),
                     cause + "; a second instance needs another agent of that kind first",
                     facts.masters().installed() ? "slipway install add-node HOST" : "slipway node token create"));
         }
-        return Optional.of(
-                updating(facts, spec, "one-edge", cause, " --set node.count=2 --set node.minimum-health-capacity=0.5"));
+        return Optional.of(updating(facts, spec, "one-edge", cause, " --set node.every-agent=true"));
+    }
+
+    /** Clients that know one of several hosts of edge lose it with that host. */
+    private static Optional<Gap> address(ClusterFacts facts, RunSpec spec) {
+        if (!packageOf(spec).equals("edge")
+                || facts.hosts().applyAsInt(spec.id()) < 2
+                || isSet(spec, "floating.address")
+                || isSet(spec, "proxy.trusted")) {
+            return Optional.empty();
+        }
+        String cause = "it has neither a floating address nor a load balancer in front, so its clients get errors while"
+                + " one of its hosts is patched or lost";
+        return Optional.of(updating(facts, spec, "no-floating-address", cause, " --set floating.address=ADDRESS"));
+    }
+
+    private static Optional<Gap> plainLogin(RunSpec spec) {
+        return spec.labels().keySet().stream()
+                .filter(label -> label.matches("HAPROXY_[0-9]+_LOGIN"))
+                .filter(label -> !spec.labels()
+                        .getOrDefault(label.replace("LOGIN", "REDIRECT_TO_HTTPS"), "")
+                        .matches("(?i)[ty].*"))
+                .findFirst()
+                .map(any -> Gap.of(
+                        "plain-login",
+                        spec.id().toString(),
+                        "edge asks for its password over plain HTTP too; add 'tls: true' to its file first",
+                        "slipway deploy -f FILE"));
     }
 
     /** A gap that options of a package close. The next run of its folder would undo a change by hand. */
@@ -165,6 +197,7 @@ final class WorkloadGaps {
     private static Optional<Gap> confinement(ClusterFacts facts, RunSpec spec) {
         if (!facts.masters().secured()
                 || spec.labels().containsKey("SLIPWAY_CONFINED")
+                || (packageOf(spec).equals("edge") && spec.labels().containsKey("SLIPWAY_NEEDS_ROOT"))
                 || !facts.unconfined().test(spec.id())) {
             return Optional.empty();
         }

@@ -116,6 +116,7 @@ class GapsTest {
 
         assertThat(gaps())
                 .containsExactly(
+                        "no-floating-address:/edge2",
                         "no-health-check:/a/web",
                         "no-login:/a/kafka",
                         "no-login:/registry",
@@ -132,7 +133,7 @@ class GapsTest {
         assertThat(ClusterGaps.find(facts()))
                 .map(Gap::next)
                 .containsExactly(
-                        "slipway package update edge --app-id /by-hand --set node.count=2 --set node.minimum-health-capacity=0.5",
+                        "slipway package update edge --app-id /by-hand --set node.every-agent=true",
                         "slipway install add-node HOST",
                         "slipway apply FOLDER");
     }

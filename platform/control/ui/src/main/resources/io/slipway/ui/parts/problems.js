@@ -20,7 +20,7 @@ function page({ id, kind, subject, path, code }) {
   if (kind.startsWith('job-')) return [links.job(subject), 'Open the job'];
   if (kind.startsWith('plan-')) return [links.service(subject, 'deployments'), 'Open the plan'];
   if (kind === 'vip-refused') return ['/ui/networking', 'Virtual IPs'];
-  if (kind === 'route-refused' || kind === 'edge-failing') return ['/ui/networking/edge', 'Routes'];
+  if (['route-refused', 'certificate-failing', 'edge-failing'].includes(kind)) return ['/ui/networking/edge', 'Routes'];
   if (kind === 'drain-waiting') return [links.node(subject), 'Open the node'];
   if (!path || !OF_SERVICES.includes(kind)) return ['/ui/system/health', 'Health'];
   if (kind === 'volume-full') return [links.service(subject, 'volumes'), 'Volumes'];

@@ -3,8 +3,6 @@ package io.slipway.universe.edge.haproxy;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.edge.route.Route;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,17 +48,7 @@ public final class Balancer {
     public boolean canHave(Front front, int port) {
         return port != front.httpPort()
                 && port != front.httpsPort()
-                && (ports.contains(port) || isFree(front.address(), port));
-    }
-
-    /** Whether nothing listens at a port, and this process may. */
-    public static boolean isFree(String address, int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(address.equals("*") ? new InetSocketAddress(port) : new InetSocketAddress(address, port));
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+                && (ports.contains(port) || haproxy.canListen(front, port));
     }
 
     /** If the reload fails, the routes that HAProxy has still follow their tasks. */

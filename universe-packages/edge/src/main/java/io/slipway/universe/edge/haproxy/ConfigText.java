@@ -17,23 +17,35 @@ final class ConfigText {
     static final String SOCKET = "admin.sock";
     static final String CERTIFICATES = "certificates.list";
 
-    private static final String OWN_TLS = "unix@https.sock";
+    /**
+     * The variable with HAProxy's folder. Its sockets have absolute paths, because a successor takes over each socket
+     * that has the same address as one of its own.
+     */
+    static final String FOLDER = "EDGE_FOLDER";
+
+    /** Lets a successor take over the listening sockets, with the connections that wait in them. */
+    static final String EXPOSED = "expose-fd listeners";
+
+    /** Below its folder: all that a worker sees if edge runs as root. */
+    static final String JAIL = "jail";
+
+    private static final int NOBODY = 65_534;
+    private static final String OWN_TLS = JAIL + "/https.sock";
     private static final String IS_PASSED = "{ var(txn.passed) -m found }";
 
     private static final String HEAD = """
             global
-              stats socket unix@%s mode 600 level admin
+              stats socket %s mode 600 level admin %s
               hard-stop-after 10m
               ssl-default-bind-options ssl-min-ver TLSv1.2
             defaults
               retries 3
               option redispatch 1
               option abortonclose
-              option http-server-close
               option idle-close-on-response
               timeout queue 30s
               timeout http-request 15s
-            """.formatted(SOCKET);
+            """.formatted(socket(SOCKET), EXPOSED);
 
     private final StringBuilder text = new StringBuilder(HEAD);
 
@@ -43,6 +55,11 @@ final class ConfigText {
     static String of(Front front, List<Route> routes, Function<Route, List<String>> servers) {
         ConfigText config = new ConfigText();
         config.timeouts(front.settings().timeouts());
+        config.line(front.settings().reuses() ? "http-reuse safe" : "option http-server-close");
+        if (front.settings().floats()) {
+            config.section("global");
+            List.of("uid " + NOBODY, "gid " + NOBODY, "chroot " + JAIL).forEach(config::line);
+        }
         config.hosts(front, routes);
         routes.stream()
                 .filter(route -> route.port() > 0)
@@ -53,6 +70,10 @@ final class ConfigText {
             servers.apply(route).forEach(config::line);
         }
         return config.text.toString();
+    }
+
+    private static String socket(String path) {
+        return "\"unix@${" + FOLDER + "}/" + path + "\"";
     }
 
     private void timeouts(Settings.Timeouts timeouts) {
@@ -69,7 +90,7 @@ final class ConfigText {
 
     private void frontend(String name, Front front, int port, boolean http) {
         section("frontend " + name);
-        line("bind " + front.address() + ":" + port);
+        front.binds(port).forEach(bind -> line("bind " + bind));
         line(http ? "mode http" : "mode tcp");
         ClientRules.of(front.settings().proxies(), http).forEach(this::line);
         if (front.settings().accessLog()) {
@@ -144,7 +165,8 @@ final class ConfigText {
             line("no option abortonclose");
             line("timeout tunnel 24d"); // the limits of the routes apply behind it
             line("tcp-request content set-log-level silent");
-            line("server hosts " + OWN_TLS + " send-proxy-v2");
+            line("server hosts unix@" + (front.settings().floats() ? OWN_TLS.substring(JAIL.length()) : OWN_TLS)
+                    + " send-proxy-v2");
         }
     }
 
@@ -157,8 +179,8 @@ final class ConfigText {
         }
         frontend("hosts", front, front.httpPort(), true);
         if (!front.certificates().isEmpty()) {
-            line("bind " + (passed.isEmpty() ? front.address() + ":" + front.httpsPort() : OWN_TLS + " accept-proxy")
-                    + " ssl crt-list " + CERTIFICATES + " alpn h2,http/1.1");
+            (passed.isEmpty() ? front.binds(front.httpsPort()) : List.of(socket(OWN_TLS) + " mode 666 accept-proxy"))
+                    .forEach(bind -> line("bind " + bind + " ssl crt-list " + CERTIFICATES + " alpn h2,http/1.1"));
         }
         line("http-request set-var(txn.host) req.hdr(host),field(1,:),lower");
         wildcards("http-request", rules.keySet());
@@ -223,7 +245,9 @@ final class ConfigText {
         line("balance " + (inTurn ? "roundrobin" : options.balance()));
         line("hash-type consistent");
         // A check waits as long as its interval, so a silent server is out after 2.5 s at most.
-        line("default-server check inter 800ms fastinter 100ms fall 2 rise 1" + (options.h2() ? " proto h2" : "")
+        line("default-server check inter 800ms fastinter 100ms fall 2 rise 1"
+                + " pool-purge-delay 250ms" // so that no task closes an idle connection just as a request goes out
+                + (options.h2() ? " proto h2" : "")
                 + options.tls().map(tls -> tls(tls, options.h2())).orElse(""));
         options.serverTimeout().ifPresent(time -> timeout("server", time));
         options.tunnelTimeout().ifPresent(time -> timeout("tunnel", time));
@@ -245,6 +269,7 @@ final class ConfigText {
                     + (front.publicHttpsPort() == 443 ? "" : ":" + front.publicHttpsPort())
                     + "%[pathq] if !secure { var(txn.host) -m found }");
         }
+        options.login().ifPresent(this::login);
         line("http-request set-header X-Forwarded-For %[src]");
         line("http-request set-header X-Forwarded-Port %[dst_port]");
         line("http-request set-header X-Forwarded-Port %[var(txn.port)] if { var(txn.port) -m found }");
@@ -259,6 +284,16 @@ final class ConfigText {
             line("cookie slipway_task insert indirect nocache httponly dynamic");
             line("dynamic-cookie-key slipway");
         }
+    }
+
+    /** Digests cost a request next to nothing, unlike crypt(3). Tasks never get the password. */
+    private void login(Route.Login login) {
+        String digest = ",sha2(256),hex -m str -i ";
+        line("http-request set-var(txn.password) http_auth_pass");
+        login.pairs().forEach(pair -> line("acl known http_auth_user,concat(:,txn.password)" + digest + pair));
+        login.passwords().forEach(password -> line("acl known http_auth_pass" + digest + password));
+        line("http-request auth realm restricted unless known");
+        line("http-request del-header Authorization");
     }
 
     private static String mode(Route route) {

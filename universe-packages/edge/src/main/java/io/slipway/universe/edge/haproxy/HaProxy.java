@@ -2,11 +2,11 @@ package io.slipway.universe.edge.haproxy;
 
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
+import io.slipway.universe.edge.Programs;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * but any may {@link #ask}.
  */
 public final class HaProxy implements AutoCloseable {
-    private static final String CONFIG = "haproxy.cfg";
-    private static final String SETSID = "/usr/bin/setsid";
-    private static final String SETPRIV = "/usr/bin/setpriv";
+    static final String CONFIG = "haproxy.cfg";
+
+    private static final Duration ANSWER = Duration.ofSeconds(30);
     private static final long START_SECONDS = 20;
     private static final long STOP_SECONDS = 20;
     private static final long POLL_MS = 10;
@@ -38,6 +38,8 @@ public final class HaProxy implements AutoCloseable {
     private final Path folder;
     private final ProcessBuilder.Redirect accessLog;
     private volatile @Nullable Process master;
+    private volatile Optional<Predecessor> predecessor = Optional.empty();
+    private volatile boolean stopping;
 
     /** @param folder for its files and its socket: private, and with a short path */
     public HaProxy(String program, Path folder) {
@@ -56,6 +58,44 @@ public final class HaProxy implements AutoCloseable {
         return folder;
     }
 
+    /** Its first start takes over the ports of this one. */
+    public void succeed(Predecessor earlier) {
+        predecessor = Optional.of(earlier);
+    }
+
+    /** Whether it can listen at a port: nothing else does, or only its predecessor. */
+    public boolean canListen(Front front, int port) {
+        return predecessor.filter(earlier -> earlier.has(port)).isPresent()
+                || refusal(front, port).isEmpty();
+    }
+
+    /** Whether only another listener keeps it from a port. The kernel checks address and permission first. */
+    public static boolean isTaken(Front front, int port) {
+        return refusal(front, port).filter(why -> why.contains("in use")).isPresent();
+    }
+
+    private static Optional<String> refusal(Front front, int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(
+                    front.listensEverywhere()
+                            ? new InetSocketAddress(port)
+                            : new InetSocketAddress(front.address(), port));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e.toString());
+        }
+    }
+
+    /** Whether an earlier instance serves routes at its ports now. */
+    public boolean succeedsRoutes() {
+        return predecessor.filter(Predecessor::hasRoutes).isPresent();
+    }
+
+    /** Whether the worker that serves requests answers within this time. Any thread. */
+    public boolean answers(Duration limit) {
+        return !new AdminSocket(folder).tryAsking("show info", limit).isEmpty();
+    }
+
     /** Whether it was started and has ended. */
     public boolean hasEnded() {
         Process present = master;
@@ -71,8 +111,7 @@ public final class HaProxy implements AutoCloseable {
     /** @throws IOException with HAProxy's own reasons, if it does not accept this configuration */
     public void check(String config) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("next.cfg"), config);
-        Process check = new ProcessBuilder(program, "-c", "-f", "next.cfg")
-                .directory(folder.toFile())
+        Process check = inFolder(List.of(program, "-c", "-f", "next.cfg"))
                 .redirectErrorStream(true)
                 .start();
         check.getOutputStream().close();
@@ -94,17 +133,17 @@ public final class HaProxy implements AutoCloseable {
     }
 
     /** Starts it, or lets a new worker take over while the old one finishes its connections. */
-    void load(String config) throws IOException, InterruptedException {
+    synchronized void load(String config) throws IOException, InterruptedException {
+        if (stopping) {
+            return; // a new worker would listen again
+        }
+        Files.createDirectories(folder.resolve(ConfigText.JAIL));
         check(config);
         Files.writeString(folder.resolve(CONFIG), config);
         Process present = master;
         String before = worker();
         if (present == null) {
-            master = new ProcessBuilder(command())
-                    .directory(folder.toFile())
-                    .inheritIO()
-                    .redirectOutput(accessLog)
-                    .start();
+            master = inFolder(command()).inheritIO().redirectOutput(accessLog).start();
         } else {
             signal("USR2", present);
         }
@@ -114,13 +153,16 @@ public final class HaProxy implements AutoCloseable {
         }
     }
 
-    /** SIGTERM for the task's process group would end its connections at once. It still ends with this process. */
     private List<String> command() {
         List<String> command = new ArrayList<>(List.of(program, "-W", "-db", "-f", CONFIG));
-        if (Stream.of(SETSID, SETPRIV).map(Path::of).allMatch(Files::isExecutable)) {
-            command.addAll(0, List.of(SETSID, SETPRIV, "--pdeathsig", "TERM"));
-        }
-        return command;
+        predecessor.ifPresent(earlier -> command.addAll(earlier.takeOver()));
+        return Programs.daemon(command);
+    }
+
+    private ProcessBuilder inFolder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment().put(ConfigText.FOLDER, folder.toAbsolutePath().toString());
+        return builder;
     }
 
     /** The process that serves now; empty if none answers. */
@@ -173,10 +215,7 @@ public final class HaProxy implements AutoCloseable {
 
     /** Sends a command to the runtime API. */
     String ask(String command) throws IOException {
-        try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(ConfigText.SOCKET)))) {
-            socket.write(StandardCharsets.UTF_8.encode(command + "\n"));
-            return new String(Channels.newInputStream(socket).readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return new AdminSocket(folder).ask(command, ANSWER);
     }
 
     /** The rows of {@code show stat} for backends and servers, by the names of their columns. */
@@ -200,11 +239,20 @@ public final class HaProxy implements AutoCloseable {
     /** Lets open requests finish, for a while. */
     @Override
     public void close() throws IOException {
-        Process present = master;
+        stop(Duration.ofSeconds(STOP_SECONDS));
+    }
+
+    /** Stops listening, and lets open requests finish within this time. Any thread. */
+    public void stop(Duration limit) throws IOException {
+        Process present;
+        synchronized (this) {
+            stopping = true;
+            present = master;
+        }
         try {
             if (present != null && present.isAlive()) {
                 signal("USR1", present);
-                if (!present.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                if (!present.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     present.destroy();
                 }
             }

@@ -9,8 +9,11 @@ import java.util.stream.Stream;
  * The options of the package that apply to all routes. Its schema has checked them.
  *
  * @param taskAuthority the certificates that those of tasks are signed by, as PEM; may be empty
+ * @param reuses whether a connection to a task carries several requests
+ * @param floats whether it has a floating address, and so runs as root
  */
-public record Settings(Proxies proxies, Timeouts timeouts, boolean accessLog, String taskAuthority) {
+public record Settings(
+        Proxies proxies, Timeouts timeouts, boolean accessLog, String taskAuthority, boolean reuses, boolean floats) {
 
     /**
      * The proxies in front.
@@ -40,7 +43,9 @@ public record Settings(Proxies proxies, Timeouts timeouts, boolean accessLog, St
                         seconds(variable.apply("EDGE_KEEP_ALIVE_SECONDS", "15")),
                         seconds(variable.apply("EDGE_TUNNEL_SECONDS", "3600"))),
                 Boolean.parseBoolean(variable.apply("EDGE_ACCESS_LOG", "false")),
-                variable.apply("EDGE_TASK_CA", ""));
+                variable.apply("EDGE_TASK_CA", ""),
+                Boolean.parseBoolean(variable.apply("EDGE_REUSE", "true")),
+                !variable.apply("EDGE_FLOATING_ADDRESS", "").isEmpty());
     }
 
     private static Duration seconds(String text) {

@@ -85,6 +85,11 @@ public record App(
         return json.items().stream().map(number -> (int) number.number(0)).toList();
     }
 
+    /** Whether one of its ports asks for a login. */
+    public boolean hasLogin() {
+        return labels.keySet().stream().anyMatch(name -> name.endsWith("_LOGIN"));
+    }
+
     /** The apps of a deployment group are one service, but not with other folders: those may be another team's. */
     String service() {
         String group = labels.get("HAPROXY_DEPLOYMENT_GROUP");

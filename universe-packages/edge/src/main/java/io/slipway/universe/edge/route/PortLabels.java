@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.route;
 
+import io.slipway.runtime.text.IpNetworks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ record PortLabels(App app, int index) {
             "REDIRECT_TO_HTTPS",
             "USE_HSTS",
             "BACKEND_NETWORK_ALLOWED_ACL",
+            "LOGIN",
             "HTTP_BACKEND_PROXYPASS_PATH",
             "BACKEND_PROTOCOL",
             "BACKEND_TLS",
@@ -41,9 +43,6 @@ record PortLabels(App app, int index) {
     private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-zA-Z0-9_-]{1,63}(\\.[a-zA-Z0-9_-]{1,63})*");
     private static final Pattern HOSTS = Pattern.compile("(\\*\\.)?" + HOST.pattern());
     private static final Pattern PATH = Pattern.compile("/[A-Za-z0-9._~/@:+=-]{0,200}");
-    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
-    static final Pattern ADDRESS = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
-    private static final Pattern NETWORK = Pattern.compile(ADDRESS + "(/(3[0-2]|[12]?[0-9]))?");
 
     /** An unknown label may be one that protects the app, so it is not ignored. */
     static void checkNames(App app) {
@@ -78,7 +77,7 @@ record PortLabels(App app, int index) {
      *
      * @param verifies whether the load balancer knows an authority for tasks
      */
-    Route route(boolean verifies) {
+    Route route(boolean verifies, Grants grants) {
         List<String> hosts = list("VHOST", HOSTS, "names such as shop.example.com or *.example.com");
         List<String> paths = list("PATH", PATH, "paths such as /api");
         check("PATH", paths.isEmpty() || !hosts.isEmpty(), name("VHOST") + " too");
@@ -97,7 +96,7 @@ record PortLabels(App app, int index) {
         int port = Integer.parseInt(
                 one("PORT", "[0-9]{1,5}", app.servicePorts().get(index).toString(), "a port"));
         check("PORT", port <= PORT_MAX, "a port");
-        Route.Options options = options(hosts, passes);
+        Route.Options options = options(hosts, passes, grants);
         check(
                 "BACKEND_TLS",
                 verifies || options.tls().filter(Route.Tls::verified).isEmpty(),
@@ -130,6 +129,7 @@ record PortLabels(App app, int index) {
         check("TLS_PASSTHROUGH", !hosts.isEmpty(), name("VHOST") + " too");
         for (String label : List.of(
                 "PATH",
+                "LOGIN",
                 "STICKY",
                 "REDIRECT_TO_HTTPS",
                 "USE_HSTS",
@@ -142,9 +142,11 @@ record PortLabels(App app, int index) {
         return true;
     }
 
-    private Route.Options options(List<String> hosts, boolean passes) {
+    private Route.Options options(List<String> hosts, boolean passes, Grants grants) {
+        Optional<Route.Login> login =
+                Optional.ofNullable(app.labels().get(name("LOGIN"))).map(secret -> grants.login(app, secret));
         boolean h2 = one("BACKEND_PROTOCOL", "h1|h2", "h1", "h1 or h2").equals("h2");
-        String usual = h2 || app.httpPorts().contains(index) ? "http" : "tcp";
+        String usual = h2 || login.isPresent() || app.httpPorts().contains(index) ? "http" : "tcp";
         boolean http = !passes && (one("MODE", "http|tcp", usual, "http or tcp").equals("http") || !hosts.isEmpty());
         Route.Options options = new Route.Options(
                 http,
@@ -157,17 +159,32 @@ record PortLabels(App app, int index) {
                 flag("STICKY", false),
                 flag("REDIRECT_TO_HTTPS", false),
                 flag("USE_HSTS", false),
-                list("BACKEND_NETWORK_ALLOWED_ACL", NETWORK, "IPv4 networks such as 10.0.0.0/8"),
+                networks(),
                 one("HTTP_BACKEND_PROXYPASS_PATH", PATH.pattern(), "", "a path such as /api")
                         .replaceAll("/+$", ""),
                 seconds("SERVER_TIMEOUT"),
                 seconds("TUNNEL_TIMEOUT"),
-                tls(hosts));
+                tls(hosts),
+                login);
         check(
                 "MODE",
-                http || !(h2 || options.sticky() || !options.strip().isEmpty()),
+                http
+                        || !(h2
+                                || login.isPresent()
+                                || options.sticky()
+                                || !options.strip().isEmpty()),
                 "http, for the other labels of this port");
         return options;
+    }
+
+    private List<String> networks() {
+        String label = "BACKEND_NETWORK_ALLOWED_ACL";
+        List<String> written = words(app.labels().getOrDefault(name(label), ""));
+        List<String> networks = written.stream()
+                .flatMap(word -> IpNetworks.plain(word).stream())
+                .toList();
+        check(label, networks.size() == written.size(), "networks such as 10.0.0.0/8 or 2001:db8::/32");
+        return networks;
     }
 
     private Optional<Duration> seconds(String label) {

@@ -60,7 +60,16 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
             String strip,
             Optional<Duration> serverTimeout,
             Optional<Duration> tunnelTimeout,
-            Optional<Tls> tls) {}
+            Optional<Tls> tls,
+            Optional<Login> login) {}
+
+    /**
+     * Who may use it, as SHA-256 in hexadecimal.
+     *
+     * @param pairs of each {@code user:password}
+     * @param passwords of those that hold for any user
+     */
+    public record Login(List<String> pairs, List<String> passwords) {}
 
     /**
      * TLS to tasks.

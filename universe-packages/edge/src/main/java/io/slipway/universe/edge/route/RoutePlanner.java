@@ -1,6 +1,7 @@
 package io.slipway.universe.edge.route;
 
 import io.slipway.runtime.codes.FaultCode;
+import io.slipway.runtime.text.Cidr;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,14 +30,14 @@ public record RoutePlanner(
     private record Wish(PortLabels labels, Route route) {}
 
     /** @param apps in the order of their ids */
-    public Routes plan(Routes before, List<App> apps) {
+    public Routes plan(Routes before, List<App> apps, Grants grants) {
         Map<String, Fault> problems = new HashMap<>();
         List<Routes.Refused> refused = new ArrayList<>();
         Map<String, List<Wish>> wishes = new LinkedHashMap<>();
         Map<String, Wish> firstOfPort = new HashMap<>();
         for (App app : apps) {
             try {
-                for (Wish wish : wishes(app)) {
+                for (Wish wish : wishes(app, grants)) {
                     Wish first = firstOfPort.computeIfAbsent(wish.labels().backendName(), any -> wish);
                     // In a deployment group, the labels of the first app count.
                     Wish leading = first.labels().app().id().equals(app.id()) ? wish : first;
@@ -120,7 +121,7 @@ public record RoutePlanner(
                 || (servedBefore.contains(task.id()) && task.state().equals("UNCHECKED"));
     }
 
-    private List<Wish> wishes(App app) {
+    private List<Wish> wishes(App app, Grants grants) {
         List<PortLabels> ports = IntStream.range(0, app.servicePorts().size())
                 .mapToObj(index -> new PortLabels(app, index))
                 .filter(port -> port.isFor(group))
@@ -130,7 +131,7 @@ public record RoutePlanner(
         }
         return ports.stream()
                 .filter(PortLabels::isEnabled)
-                .map(port -> new Wish(port, port.route(verifies)))
+                .map(port -> new Wish(port, port.route(verifies, grants)))
                 .toList();
     }
 
@@ -188,7 +189,7 @@ public record RoutePlanner(
         int inside = labels.index() < task.containerPorts().size()
                 ? task.containerPorts().get(labels.index())
                 : 0;
-        if (port < 1 && inside > 0 && PortLabels.ADDRESS.matcher(task.address()).matches()) {
+        if (port < 1 && inside > 0 && Cidr.isAddress(task.address())) {
             return Optional.of(new Route.Server(
                     task.id(),
                     task.address(),

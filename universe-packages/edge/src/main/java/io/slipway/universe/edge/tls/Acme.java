@@ -1,7 +1,9 @@
 package io.slipway.universe.edge.tls;
 
+import io.slipway.runtime.codes.FaultCode;
 import io.slipway.runtime.web.Proxies;
 import io.slipway.universe.edge.SecretFolder;
+import io.slipway.universe.edge.route.Fault;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -21,10 +23,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -46,7 +47,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gets certificates from an ACME server (RFC 8555) and puts them into the secret store. HAProxy answers an HTTP-01
- * challenge from the thumbprint of the account alone, so any instance can. Blocks; for one thread.
+ * challenge from the thumbprint of the account alone, so any instance can. {@link Lego} does DNS challenges. Blocks;
+ * for one thread.
  */
 public final class Acme {
     private static final Logger LOG = LoggerFactory.getLogger(Acme.class);
@@ -63,15 +65,16 @@ public final class Acme {
     private final Settings settings;
     private final SecretFolder secrets;
     private final Map<String, Attempt> attempts = new TreeMap<>();
-    private final Set<String> wildcards = new TreeSet<>();
+    private final Lego lego;
+    private final BooleanSupplier orders;
+    private List<Wish> lacking = List.of();
     private @Nullable KeyPair key;
 
     /**
      * @param directory the URL of the server
      * @param email may be empty
-     * @param orders whether this instance is the one that orders certificates
      */
-    public record Settings(String directory, String email, boolean orders) {}
+    public record Settings(String directory, String email) {}
 
     /**
      * @param next the earliest time of another order
@@ -89,67 +92,88 @@ public final class Acme {
         }
     }
 
-    /** Does nothing yet. */
-    public Acme(Settings settings, SecretFolder secrets) {
+    /** @param orders whether this instance is the one that orders certificates now */
+    public Acme(Settings settings, SecretFolder secrets, Lego lego, BooleanSupplier orders) {
+        Security.addProvider(new BouncyCastleProvider()); // acme4j asks for it by name
+        this.lego = lego;
+        this.orders = orders;
         this.settings = settings;
         this.secrets = secrets;
     }
 
-    /** That of the account's key; empty until the instance that orders has made one. */
+    /** That of the account's key. It is read each time, because two new instances may both have stored one. */
     public String thumbprint() throws IOException {
-        if (key == null) {
-            Security.addProvider(new BouncyCastleProvider()); // acme4j asks for it by name
-            if (settings.orders() && secrets.find(ACCOUNT).isEmpty()) {
-                secrets.put(ACCOUNT, pem(KeyPairUtils.createECKeyPair(CURVE)));
-            }
-            Optional<String> text = secrets.find(ACCOUNT);
-            key = text.isEmpty() ? null : KeyPairUtils.readKeyPair(new StringReader(text.get()));
+        if (secrets.find(ACCOUNT).isEmpty()) {
+            secrets.put(ACCOUNT, pem(KeyPairUtils.createECKeyPair(CURVE)));
         }
-        return key == null
-                ? ""
-                : Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(key.getPublic()));
+        KeyPair stored =
+                KeyPairUtils.readKeyPair(new StringReader(secrets.find(ACCOUNT).orElseThrow()));
+        key = stored;
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(stored.getPublic()));
     }
 
-    /** Orders one for a host that has none, or whose own is due. Returns whether there is a new one. */
-    public boolean renew(Set<String> hosts, List<Certificate> present, Instant now) throws InterruptedException {
-        attempts.keySet().retainAll(hosts);
-        wildcards.clear();
+    /** Orders one for a name that has none, or whose own is due. Returns whether there is a new one. */
+    public boolean renew(List<Wish> wishes, List<Certificate> present, Instant now) throws InterruptedException {
+        attempts.keySet().retainAll(wishes.stream().map(Wish::name).collect(Collectors.toSet()));
+        lacking = wishes.stream().filter(wish -> !has(wish, present, now)).toList();
+        wishes.stream()
+                .filter(wish -> !lacking.contains(wish))
+                .forEach(wish ->
+                        attempts.computeIfPresent(wish.name(), (any, last) -> new Attempt(last.next(), PAUSE, "")));
         KeyPair account = key;
-        for (String host : hosts) {
-            String secret = "acme-" + host;
-            boolean has = present.stream()
-                    .anyMatch(one -> one.covers(host)
-                            && (one.secret().equals(secret) ? !one.isDue(now) : now.isBefore(one.expires())));
-            Attempt last = attempts.getOrDefault(host, new Attempt(Instant.MIN, PAUSE, ""));
-            if (has) {
-                attempts.computeIfPresent(host, (any, attempt) -> new Attempt(attempt.next(), PAUSE, ""));
-            } else if (host.startsWith("*")) {
-                wildcards.add(host);
-            } else if (account != null && settings.orders() && now.isAfter(last.next())) {
-                try {
-                    secrets.put(Certificates.FOLDER + "/" + secret, order(host, account));
-                    attempts.put(host, new Attempt(now.plus(PAUSE), PAUSE, ""));
-                    LOG.info("{} has a new certificate", host);
-                    return true;
-                } catch (AcmeException | IOException | RuntimeException e) {
-                    attempts.put(host, last.failed(e, now));
-                }
+        for (Wish wish : lacking) {
+            Attempt last = attempts.getOrDefault(wish.name(), new Attempt(Instant.MIN, PAUSE, ""));
+            if (account == null || (wish.isWildcard() && !wish.byDns()) || !now.isAfter(last.next())) {
+                continue;
+            } else if (!orders.getAsBoolean()) {
+                attempts.clear();
+                return false;
+            }
+            try {
+                secrets.put(
+                        Certificates.FOLDER + "/" + wish.secret(),
+                        wish.byDns() ? lego.order(wish.name(), settings, pem(account)) : order(wish.name(), account));
+                attempts.put(wish.name(), new Attempt(now.plus(PAUSE), PAUSE, ""));
+                LOG.info("{} has a new certificate", wish.name());
+                return true;
+            } catch (AcmeException | IOException | RuntimeException e) {
+                attempts.put(wish.name(), last.failed(e, now));
             }
         }
         return false;
     }
 
-    /** One sentence for each host whose last order has failed, or that cannot have one. */
-    public List<String> problems() {
-        Stream<String> failed = attempts.entrySet().stream()
-                .filter(one -> !one.getValue().problem().isEmpty())
-                .map(one -> one.getKey() + " gets no certificate from " + settings.directory() + " (next try at "
-                        + one.getValue().next().truncatedTo(ChronoUnit.SECONDS) + ", or when edge is restarted): "
-                        + one.getValue().problem());
-        Stream<String> impossible = wildcards.stream()
-                .map(host -> host + " has no certificate, and ACME over HTTP gives"
-                        + " none for a wildcard; store one as a secret in the folder " + Certificates.FOLDER);
-        return Stream.concat(failed, impossible).toList();
+    private static boolean has(Wish wish, List<Certificate> present, Instant now) {
+        return present.stream()
+                .anyMatch(one -> one.covers(wish.name())
+                        && (one.secret().equals(wish.secret()) ? !one.isDue(now) : now.isBefore(one.expires())));
+    }
+
+    /** One for each owner of a name whose last order has failed, or that cannot have one; by its sentence. */
+    public Map<String, Fault> faults() {
+        Map<String, Fault> faults = new TreeMap<>();
+        for (Wish wish : lacking) {
+            failure(wish)
+                    .ifPresent(why -> wish.owners()
+                            .forEach(owner -> faults.put(
+                                    wish.name() + (wish.owners().size() > 1 ? " of " + owner : "") + why,
+                                    new Fault(FaultCode.CERTIFICATE_FAILING, owner))));
+        }
+        return faults;
+    }
+
+    private Optional<String> failure(Wish wish) {
+        String byDns = "a DNS challenge needs the name in edge's option tls.dns-domains and, for a team, a reservation";
+        if (wish.isWildcard() && !wish.byDns()) {
+            return Optional.of(" has no certificate, and ACME over HTTP gives none for a wildcard; " + byDns
+                    + ". Or store one as a secret in the folder " + Certificates.FOLDER);
+        }
+        boolean hint = !wish.byDns() && !lego.settings().provider().isEmpty();
+        return Optional.ofNullable(attempts.get(wish.name()))
+                .filter(last -> !last.problem().isEmpty())
+                .map(last -> " gets no certificate from " + settings.directory() + " (next try at "
+                        + last.next().truncatedTo(ChronoUnit.SECONDS) + ", or when edge is restarted): "
+                        + last.problem() + (hint ? ". It was ordered by HTTP; " + byDns : ""));
     }
 
     /** acme4j builds its own HTTP client. */

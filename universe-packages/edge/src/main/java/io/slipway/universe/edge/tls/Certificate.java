@@ -50,6 +50,11 @@ public record Certificate(String secret, String file, List<String> names, Instan
         return names.contains(host) || names.contains(host.replaceFirst("^[^.]+", "*"));
     }
 
+    /** Whether clients accept its dates. */
+    boolean isCurrent(Instant now) {
+        return !now.isBefore(begins) && now.isBefore(expires);
+    }
+
     /** Whether it is in the last third of its life. */
     boolean isDue(Instant now) {
         return now.isAfter(expires.minus(Duration.between(begins, expires).dividedBy(3)));

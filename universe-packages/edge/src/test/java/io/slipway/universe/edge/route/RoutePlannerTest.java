@@ -39,7 +39,7 @@ class RoutePlannerTest {
     }
 
     private Routes plan(Routes before, App... apps) {
-        return planner.plan(before, List.of(apps));
+        return planner.plan(before, List.of(apps), Grants.NONE);
     }
 
     private static List<Integer> serving(Routes routes) {
@@ -63,7 +63,7 @@ class RoutePlannerTest {
         0_STICKY=maybe                    | expected true or false
         0_STICKY=true                     | HAPROXY_0_MODE is '': expected http
         0_BALANCE=uri                     | expected roundrobin
-        0_BACKEND_NETWORK_ALLOWED_ACL=1/8 | expected IPv4 networks
+        0_BACKEND_NETWORK_ALLOWED_ACL=1/8 | expected networks
         0_AUTH=realm:user:x               | the label HAPROXY_0_AUTH is not supported
         1_VHOST=a                         | a port that the app does not have
         """)
@@ -84,7 +84,7 @@ class RoutePlannerTest {
                 {"id": "/a", "labels": {"HAPROXY_GROUP": "external"}, "servicePorts": [1, 2], "containerPorts": [80, 81], "endpoints": [
                  {"task": "a", "host": "h", "state": "READY", "ports": [-1, 31000], "address": "10.200.1.7"},
                  {"task": "b", "host": "h", "state": "READY", "ports": [-1, 31001]}]}
-                """)));
+                """)), Grants.NONE);
 
         assertThat(routes.all())
                 .map(route -> route.servers().toString())

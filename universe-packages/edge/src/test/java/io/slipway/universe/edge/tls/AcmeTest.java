@@ -3,20 +3,21 @@ package io.slipway.universe.edge.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.slipway.universe.edge.SecretFolder;
+import io.slipway.runtime.codes.FaultCode;
+import io.slipway.universe.edge.MemorySecrets;
+import io.slipway.universe.edge.route.Fault;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,25 +30,7 @@ class AcmeTest {
     private final AtomicInteger requests = new AtomicInteger();
     private HttpServer server;
     private Acme acme;
-
-    private record Secrets(Map<String, String> values) implements SecretFolder {
-        @Override
-        public List<String> list(String folder) {
-            return values.keySet().stream()
-                    .filter(name -> name.startsWith(folder + "/"))
-                    .toList();
-        }
-
-        @Override
-        public Optional<String> find(String name) {
-            return Optional.ofNullable(values.get(name));
-        }
-
-        @Override
-        public void put(String name, String value) {
-            values.put(name, value);
-        }
-    }
+    private boolean first = true;
 
     @BeforeEach
     void start() throws IOException {
@@ -59,7 +42,9 @@ class AcmeTest {
         });
         server.start();
         String directory = "http://localhost:" + server.getAddress().getPort() + "/dir";
-        acme = new Acme(new Acme.Settings(directory, "", true), new Secrets(new HashMap<>()));
+        MemorySecrets secrets = new MemorySecrets(0);
+        Lego none = new Lego(new Lego.Settings("", List.of(), List.of(), true, ""), Path.of("/"), secrets);
+        acme = new Acme(new Acme.Settings(directory, ""), secrets, none, () -> first);
         assertThat(acme.thumbprint()).isNotEmpty();
     }
 
@@ -73,7 +58,10 @@ class AcmeTest {
         String own = "acme-" + HOST;
         assertThat(orders(own, Duration.ofDays(59))).isFalse();
         assertThat(orders(own, Duration.ofDays(61))).isTrue();
-        assertThat(acme.problems()).singleElement().asString().contains(HOST, "next try at 2026-03-03T00:15:00Z");
+        assertThat(acme.faults().keySet())
+                .singleElement()
+                .asString()
+                .contains(HOST, "next try at 2026-03-03T00:15:00Z");
         assertThat(orders(own, Duration.ofDays(61).plusMinutes(14))).isFalse();
         assertThat(orders(own, Duration.ofDays(61).plusMinutes(16))).isTrue();
     }
@@ -111,22 +99,38 @@ class AcmeTest {
         assertThat(orders("bought", Duration.ofDays(91))).isTrue();
     }
 
+    @Test
+    void onlyOneInstanceOrdersAndAFailureIsAFaultOfTheApp() throws InterruptedException {
+        assertThat(orders("bought", Duration.ofDays(91))).isTrue();
+        assertThat(acme.faults().values()).containsExactly(new Fault(FaultCode.CERTIFICATE_FAILING, "/shop/web"));
+
+        first = false;
+        assertThat(orders("bought", Duration.ofDays(92))).isFalse();
+        assertThat(acme.faults()).isEmpty();
+    }
+
+    private static List<Wish> wishes(String... hosts) {
+        return Stream.of(hosts)
+                .map(host -> new Wish(host, false, Set.of("/shop/web")))
+                .toList();
+    }
+
     /** Whether it asks the server when a certificate for 90 days has this age. */
     private boolean orders(String secret, Duration age) throws InterruptedException {
         int before = requests.get();
         Certificate present = new Certificate(secret, "a.pem", List.of(HOST), BEGIN, BEGIN.plus(Duration.ofDays(90)));
-        acme.renew(Set.of(HOST), List.of(present), BEGIN.plus(age));
+        acme.renew(wishes(HOST), List.of(present), BEGIN.plus(age));
         return requests.get() > before;
     }
 
     @Test
     void aWildcardIsNotOrderedButAsksForACertificate() throws InterruptedException {
-        acme.renew(Set.of("*.example"), List.of(), BEGIN);
-        assertThat(acme.problems()).singleElement().asString().startsWith("*.example has no certificate");
+        acme.renew(wishes("*.example"), List.of(), BEGIN);
+        assertThat(acme.faults().keySet()).singleElement().asString().startsWith("*.example has no certificate");
 
         Certificate bought = new Certificate("bought", "a.pem", List.of("*.example"), BEGIN, BEGIN.plusSeconds(9));
-        acme.renew(Set.of("*.example", HOST), List.of(bought), BEGIN);
-        assertThat(acme.problems()).isEmpty();
+        acme.renew(wishes("*.example", HOST), List.of(bought), BEGIN);
+        assertThat(acme.faults().keySet()).isEmpty();
         assertThat(requests).hasValue(0);
     }
 }

@@ -1,0 +1,140 @@
+package io.slipway.universe.edge.tls;
+
+import io.slipway.runtime.files.FileTree;
+import io.slipway.universe.edge.Programs;
+import io.slipway.universe.edge.SecretFolder;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Orders certificates by DNS challenge, with the program lego. Blocks; for one thread. */
+public record Lego(Settings settings, Path parent, SecretFolder secrets) {
+    /** The secret with the variables of the provider. It is read for each order, so a new key needs no restart. */
+    static final String SECRET = "dns";
+
+    /** Some providers take minutes to publish a record. */
+    private static final Duration LIMIT = Duration.ofMinutes(20);
+
+    private static final Pattern VARIABLE = Pattern.compile("(?:export +)?([A-Z][A-Z0-9_]*) *= *([\"']?)(.*)\\2");
+    private static final Pattern INHERITED = Pattern.compile("(?i)PATH|(https?|no)_proxy");
+    private static final int SECRET_LENGTH = 12;
+    private static final int SHOWN_MAX = 600;
+
+    /**
+     * @param provider lego's code for it; empty if no DNS challenge is used
+     * @param domains that its key is for
+     * @param resolvers asked for the zone and the record; empty for those of the agent
+     * @param asksAuthorities whether it waits until all authoritative servers have the record
+     * @param authority what the certificate of a private ACME server is signed by; may be empty
+     */
+    public record Settings(
+            String provider, List<String> domains, List<String> resolvers, boolean asksAuthorities, String authority) {}
+
+    /** Why no order can succeed; empty if one may. */
+    public Optional<String> lack(Acme.Settings acme) {
+        if (settings.provider().isEmpty()) {
+            return Optional.of("the option tls.dns-domains needs tls.dns-provider")
+                    .filter(any -> !settings.domains().isEmpty());
+        }
+        if (settings.domains().isEmpty()
+                || acme.directory().isEmpty()
+                || acme.email().isEmpty()) {
+            return Optional.of(
+                    "the option tls.dns-provider needs tls.dns-domains, tls.acme-directory and tls.acme-email");
+        }
+        return Programs.find("lego").isEmpty() ? Optional.of(Programs.missing("lego", "lego")) : Optional.empty();
+    }
+
+    /** Returns the chain and the key as PEM. */
+    String order(String name, Acme.Settings acme, String accountKey) throws IOException, InterruptedException {
+        Optional<String> lack = lack(acme);
+        if (lack.isPresent()) {
+            throw new IOException(lack.get());
+        }
+        Map<String, String> variables = variables(secrets.find(SECRET)
+                .orElseThrow(() ->
+                        new IOException("edge lacks its secret '" + SECRET + "' with the key for " + settings.provider()
+                                + "; 'lego dnshelp -c " + settings.provider() + "' lists the variables")));
+        Path folder = Files.createTempDirectory(parent, "lego");
+        try {
+            Path keys = folder.resolve(Path.of(
+                    "accounts", URI.create(acme.directory()).getAuthority().replace(':', '_'), acme.email(), "keys"));
+            Files.writeString(Files.createDirectories(keys).resolve(acme.email() + ".key"), accountKey);
+            ProcessBuilder builder = new ProcessBuilder(command(name, acme, folder));
+            builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
+            builder.environment().putAll(variables);
+            if (!settings.authority().isEmpty()) {
+                Path file = Files.writeString(folder.resolve("authority.crt"), settings.authority() + "\n");
+                builder.environment().put("LEGO_CA_CERTIFICATES", file.toString());
+            }
+            Programs.Result result = Programs.run(builder, LIMIT);
+            if (!result.ok()) {
+                throw new IOException("lego: " + cause(result.output(), variables));
+            }
+            return Files.readString(folder.resolve("certificates/" + name.replace('*', '_') + ".pem"));
+        } finally {
+            FileTree.delete(folder);
+        }
+    }
+
+    private List<String> command(String name, Acme.Settings acme, Path folder) {
+        List<String> command = new ArrayList<>(List.of(
+                Programs.find("lego").orElse("lego"),
+                "--accept-tos",
+                "--pem",
+                "--path=" + folder,
+                "--server=" + acme.directory(),
+                "--email=" + acme.email(),
+                "--dns=" + settings.provider(),
+                "--domains=" + name));
+        settings.resolvers().forEach(resolver -> command.add("--dns.resolvers=" + resolver));
+        if (!settings.asksAuthorities()) {
+            command.add("--dns.disable-cp");
+        }
+        command.add("run");
+        return command;
+    }
+
+    /** Reads lines of {@code NAME=VALUE}, as in a file of the shell. */
+    static Map<String, String> variables(String text) throws IOException {
+        Map<String, String> variables = new HashMap<>();
+        List<String> lines =
+                text.replace("\uFEFF", "").lines().map(String::strip).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher line = VARIABLE.matcher(lines.get(i));
+            if (line.matches()) {
+                variables.put(line.group(1), line.group(3));
+            } else if (!lines.get(i).matches("(#.*)?")) {
+                throw new IOException("line " + (i + 1) + " of edge's secret '" + SECRET + "' is not NAME=VALUE");
+            }
+        }
+        return variables;
+    }
+
+    /** Teams read this, and providers may quote a key. */
+    static String cause(String output, Map<String, String> variables) {
+        String text = output.lines()
+                .map(line -> line.replaceFirst("^[0-9/]{10} [0-9:]{8} ", "").strip())
+                .filter(line -> !line.matches("(\\[INFO].*)?"))
+                .dropWhile(line -> output.contains("Could not obtain") && !line.startsWith("Could not obtain"))
+                .collect(Collectors.joining(" "));
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            boolean hidden = variable.getKey().matches(".*(KEY|SECRET|TOKEN|PASS).*")
+                    || variable.getValue().length() >= SECRET_LENGTH;
+            if (hidden && !variable.getValue().isEmpty()) {
+                text = text.replace(variable.getValue(), "$" + variable.getKey());
+            }
+        }
+        return text.substring(0, Math.min(text.length(), SHOWN_MAX));
+    }
+}
