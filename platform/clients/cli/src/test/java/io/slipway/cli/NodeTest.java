@@ -64,13 +64,14 @@ class NodeTest {
 
     @Test
     void buildsAndJobsGetHalfOfATimeoutUnlessTheyHaveALimit() {
-        CommandRun.of(door, "node", "drain", "one", "--wait", "--timeout=2ms");
-        CommandRun.of(door, "node", "drain", "one", "--wait=2ms", "--finish-limit=1s");
+        nodes(",\"deactivated\":true,\"drain_info\":{\"state\":\"DRAINED\"}");
+        CommandRun.of(door, "node", "drain", "one", "--wait", "--timeout=10s");
+        CommandRun.of(door, "node", "drain", "one", "--wait=10s", "--finish-limit=1m");
 
         assertThat(door.bodies(CALLS))
                 .satisfiesExactly(
-                        body -> assertThat(body).contains("\"finish_limit\":{\"nanoseconds\":1000000}"),
-                        body -> assertThat(body).contains("\"finish_limit\":{\"nanoseconds\":1000000000}"));
+                        body -> assertThat(body).contains("\"finish_limit\":{\"nanoseconds\":5000000000}"),
+                        body -> assertThat(body).contains("\"finish_limit\":{\"nanoseconds\":60000000000}"));
     }
 
     @Test

@@ -51,6 +51,14 @@ final class EdgeList extends ApiCommand {
             print(status.get("routes").items());
             terminal().line("Counted by the instance on " + status.get("host").text("") + " since its last reload.");
         }
+        Json floating = status.get("floating");
+        if (floating.isObject()) {
+            String holder = floating.get("holder").text("");
+            terminal()
+                    .line("Floating address "
+                            + String.join(" and ", floating.get("addresses").texts()) + ": "
+                            + (holder.isEmpty() ? "no instance has it" : "on " + holder));
+        }
         for (Json one : status.get("certificates").items()) {
             terminal()
                     .line("Certificate " + one.get("secret").text("") + ": "

@@ -79,8 +79,8 @@ final class NodeDrain extends ApiCommand {
             defaultValue = "1h",
             converter = DurationConverter.class,
             description = "With --wait: maximum time, such as 90s or 10m. Default: ${DEFAULT-VALUE}, plus"
-                    + " --finish-limit if builds or jobs are running. Without --finish-limit, they get at most half of a"
-                    + " time that you set.")
+                    + " --finish-limit if builds or jobs are running. Without --finish-limit, they get at most"
+                    + " half of a time that you set.")
     private Duration timeout = Duration.ofHours(1);
 
     @Spec
@@ -102,7 +102,8 @@ final class NodeDrain extends ApiCommand {
             throw CommandException.usage("--max-parallel " + maxParallel + ": expected 1 or more");
         }
         Duration wait = waitFor == null ? null : waitFor.isEmpty() ? timeout : limit(waitFor);
-        CommandLine.ParseResult options = Objects.requireNonNull(spec).commandLine().getParseResult();
+        CommandLine.ParseResult options =
+                Objects.requireNonNull(spec).commandLine().getParseResult();
         boolean usual = "".equals(waitFor) && !options.hasMatchedOption("--timeout");
         if (wait != null && !usual) {
             finishLimit.fitInto(wait, options);

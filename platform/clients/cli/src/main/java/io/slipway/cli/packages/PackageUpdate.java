@@ -3,6 +3,7 @@ package io.slipway.cli.packages;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
@@ -11,6 +12,7 @@ import io.slipway.deploy.watch.InstalledApps;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.Rollout;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +68,9 @@ final class PackageUpdate extends ApiCommand {
     protected void run() {
         InstalledPackage installed = installed();
         String id = installed.appId();
+        Optional<App> before = client().apps().find(id).filter(any -> name.equals("edge"));
         Json answer = PackageErrors.explained(client(), name, () -> update(installed));
+        before.ifPresent(this::warnOfGap);
         Change change = new Change(answer.get("marathonDeploymentId").text(""), "");
         if (waitOptions.waits()) {
             new Rollout(context(), client()).await(change, InstalledApps.of(client(), id), waitOptions.limit());
@@ -80,6 +84,17 @@ final class PackageUpdate extends ApiCommand {
                         + (waitOptions.waits()
                                 ? "updated."
                                 : "being updated; follow it with 'slipway app status " + id + "'."));
+    }
+
+    /** Instances of different users cannot share their ports. */
+    private void warnOfGap(App before) {
+        client().apps()
+                .find(before.id())
+                .filter(now -> now.labels().containsKey("SLIPWAY_HANDS_OVER")
+                        && !now.json().get("user").equals(before.json().get("user")))
+                .ifPresent(now -> context()
+                        .warn(now.id() + " gets another user, so each of its hosts refuses connections for a moment"
+                                + " between the old instance and the new one."));
     }
 
     private Json update(InstalledPackage installed) {

@@ -7,8 +7,10 @@ import io.slipway.client.Pod;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonException;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
+import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +53,9 @@ public final class Rollout {
             if (app.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
                     .isPresent()) {
                 warnOfNodes(id, app.get().behind());
+            } else if (app.filter(Rollout::lacksPublicAgents).isPresent()) {
+                throw new DeployException(id + " runs nowhere, because the cluster has no public agent; add one, or"
+                        + " set its option service.public=false");
             } else if (app.isPresent() && !app.get().ready()) {
                 throw new DeployException("the deployment of " + id + " ended before the app was ready: "
                         + Obstacles.summary(app.get()) + "\n" + String.join("\n", report.ofApp(id)));
@@ -69,6 +74,15 @@ public final class Rollout {
 
     private static boolean isOnEveryNode(Json status) {
         return status.get("coverage").isObject();
+    }
+
+    /** A package that would run on each of them. */
+    private static boolean lacksPublicAgents(App app) {
+        return isOnEveryNode(app.json())
+                && app.instances() > 0
+                && app.wanted() == 0
+                && app.labels().containsKey("SLIPWAY_HANDS_OVER")
+                && app.json().get("acceptedResourceRoles").texts().equals(List.of("slave_public"));
     }
 
     private void warnOfNodes(String id, List<String> behind) {
@@ -106,7 +120,22 @@ public final class Rollout {
                     .or(() -> client.pods().find(id).map(this::summary))
                     .ifPresent(summary -> parts.add(id + " " + summary));
         }
+        deployment.get().json().get("currentActions").items().stream()
+                .flatMap(action -> action.get("readinessCheckResults").items().stream())
+                .filter(result -> !result.get("ready").flag(true))
+                .flatMap(result -> reasonIn(result.at("lastResponse", "body").text("")).stream())
+                .findFirst()
+                .ifPresent(reason -> parts.add("not ready: " + reason));
         return Poller.Status.pending(String.join("; ", parts));
+    }
+
+    /** The field {@code reason} in the response to a readiness check. */
+    private static Optional<String> reasonIn(String body) {
+        try {
+            return Json.parse(body).get("reason").text().map(EscapedText::line);
+        } catch (JsonException e) {
+            return Optional.empty();
+        }
     }
 
     private String summary(Pod pod) {
