@@ -199,6 +199,7 @@ abstract class HostsCommand extends PhaseCommand {
                     .make(session.cluster().answering(session.inventory().masters()), password, Ids.secure());
         }
         session.provideResticIfUsed();
+        session.provideForEdge(summary.failures().keySet());
         session.network().prepareIfUsed(summary.failures().keySet());
         Duration time = Duration.ofNanos(context().clock().nanoTime() - before);
         context().listener().result("deploy", Summaries.json(session, release, summary, time));

@@ -36,7 +36,7 @@ import io.slipway.installer.rollout.TunnelledCluster;
 import io.slipway.installer.state.BackedUpFiles;
 import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
-import io.slipway.installer.steps.ResticStep;
+import io.slipway.installer.steps.ProgramStep;
 import io.slipway.installer.team.SharedState;
 import io.slipway.runtime.id.Ids;
 import java.nio.file.Path;
@@ -408,7 +408,9 @@ final class Session implements AutoCloseable {
         return new Secrets(
                 clusterId(),
                 state.secret("join-token", Ids.secure(), TOKEN_BYTES),
-                credentials().map(own -> own.of(nodes, file.frontDoor(inventory, context.home()))));
+                credentials()
+                        .map(own ->
+                                own.of(nodes, file.frontDoor(inventory, context.home()), inventory.mastersAddress())));
     }
 
     /** Shows the format level of the log, and whether an upgrade waits to be finalized. */
@@ -440,20 +442,38 @@ final class Session implements AutoCloseable {
 
     /** Gives all agents restic. A host that fails is named, and does not keep the others from their backups. */
     void provideRestic() {
-        ResticStep step = new ResticStep(
+        provide(ProgramStep.Program.RESTIC, inventory.agents(), "cannot back up volumes");
+    }
+
+    /** Gives the hosts of edge what its options may need. It runs without these, and says when it lacks one. */
+    void provideForEdge(Set<HostSpec> failed) {
+        List<HostSpec> hosts = inventory.edgeHosts().stream()
+                .filter(host -> inventory.haproxy() && !failed.contains(host))
+                .toList();
+        for (ProgramStep.Program program : ProgramStep.Program.OF_EDGE) {
+            provide(
+                    program,
+                    hosts,
+                    program.name().equals("lego")
+                            ? "cannot order certificates by DNS"
+                            : "cannot have a floating address");
+        }
+    }
+
+    private void provide(ProgramStep.Program program, List<HostSpec> hosts, String consequence) {
+        ProgramStep step = new ProgramStep(
                 "",
                 inventory.ssh().commandTimeout(),
                 inventory.proxyVariables(List.of()),
                 context.environment().getOrDefault("PATH", ""));
-        fleet.onAll(inventory.hosts().stream().filter(HostSpec::runsTasks).toList(), (spec, host) -> step.provide(host))
-                .forEach((spec, outcome) -> {
-                    outcome.value()
-                            .flatMap(source -> source)
-                            .ifPresent(source -> note(spec.address() + ": installed restic from " + source));
-                    outcome.failure()
-                            .ifPresent(failure -> note(
-                                    "warning: " + spec.address() + " cannot back up volumes: " + failure.getMessage()));
-                });
+        fleet.onAll(hosts, (spec, host) -> step.provide(host, program)).forEach((spec, outcome) -> {
+            outcome.value()
+                    .flatMap(source -> source)
+                    .ifPresent(source -> note(spec.address() + ": installed " + program.name() + " from " + source));
+            outcome.failure()
+                    .ifPresent(failure ->
+                            note("warning: " + spec.address() + " " + consequence + ": " + failure.getMessage()));
+        });
     }
 
     /** Gives new agents restic if the cluster backs up volumes. The masters report those that lack it. */

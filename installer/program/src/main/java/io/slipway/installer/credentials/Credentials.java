@@ -67,13 +67,14 @@ public final class Credentials {
      * The files for the nodes. Certificates of masters are renewed before they expire.
      *
      * @param nodes the reachable nodes
+     * @param shared the floating address of the masters
      */
-    public Secrets.Tls of(List<Node> nodes, Optional<Secrets.FrontDoor> frontDoor) {
+    public Secrets.Tls of(List<Node> nodes, Optional<Secrets.FrontDoor> frontDoor, Optional<String> shared) {
         Map<String, List<Secrets.TlsFile>> files = new LinkedHashMap<>();
         try {
             nodes.stream()
                     .filter(node -> node.spec().isMaster())
-                    .forEach(node -> files.put(node.spec().address(), masters.of(node)));
+                    .forEach(node -> files.put(node.spec().address(), masters.of(node, shared)));
         } catch (CertificateException | UncheckedIOException e) {
             throw new CredentialsException("cannot issue a certificate for a master: " + e.getMessage());
         }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,9 +53,10 @@ final class MasterCertificates {
     }
 
     /** The files for the {@code tls-folder} of a master. */
-    List<TlsFile> of(Node master) {
+    List<TlsFile> of(Node master, Optional<String> shared) {
         Path own = folder.resolve(master.memberId());
-        List<String> hosts = hosts(master);
+        List<String> hosts =
+                Stream.concat(hosts(master).stream(), shared.stream()).toList();
         try {
             Path certificate = own.resolve(TlsFiles.NODE);
             if (!isValid(certificate, hosts, clock.now())) {

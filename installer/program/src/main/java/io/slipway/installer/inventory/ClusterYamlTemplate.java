@@ -45,6 +45,8 @@ public final class ClusterYamlTemplate {
                 "1, 3 or 5 masters. With three, the cluster survives the loss of one.",
                 "masters",
                 answers.masters());
+        text.append("# One address for the masters' users, which moves between them (needs one shared network):\n");
+        text.append("# masters-address: 10.0.0.100\n\n");
         list(
                 text,
                 "Hosts that run tasks. A host may also be {address: 10.0.0.11, zone: a, attributes: {disk: ssd}}.",

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param haproxy whether to install it on the {@link #edgeHosts}
  * @param folder the local folder to apply after the installation
  * @param sealLogKey whether masters keep the keys of the log encrypted by systemd
+ * @param mastersAddress the floating address of the front door
  */
 public record Inventory(
         String clusterName,
@@ -56,7 +57,8 @@ public record Inventory(
         Optional<String> folder,
         Optional<Names> names,
         NetworkSettings network,
-        boolean sealLogKey) {
+        boolean sealLogKey,
+        Optional<String> mastersAddress) {
     /** The installer's service account in clusters with a login. */
     public static final String OWN_ACCOUNT = "slipway-installer";
 
@@ -162,7 +164,8 @@ public record Inventory(
                 folder,
                 users,
                 network,
-                sealLogKey);
+                sealLogKey,
+                mastersAddress);
     }
 
     /**

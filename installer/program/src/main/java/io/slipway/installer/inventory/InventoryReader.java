@@ -145,7 +145,13 @@ public final class InventoryReader {
                 text(Key.FOLDER, "the name of a folder", text -> !text.isBlank()),
                 flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
                 network(),
-                flag(Key.SEAL_LOG_KEY).orElse(false));
+                flag(Key.SEAL_LOG_KEY).orElse(false),
+                text(
+                        Key.MASTERS_ADDRESS,
+                        "an IPv4 address that no host has",
+                        text -> Cidr.isAddress(text)
+                                && hosts.stream()
+                                        .noneMatch(host -> host.address().equals(text))));
     }
 
     /** Reads the {@link NetworkSettings#lines} that the installer has saved. */

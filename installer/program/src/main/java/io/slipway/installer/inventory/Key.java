@@ -7,6 +7,12 @@ import java.util.Optional;
 public enum Key {
     CLUSTER_NAME("cluster-name", "cluster_name", "letters, digits, dashes", "`slipway`", "The cluster's name."),
     MASTERS("masters", "master_list", "1, 3 or 5 hosts", "required", "The hosts of the masters."),
+    MASTERS_ADDRESS(
+            "masters-address",
+            "",
+            "a free IPv4 address in the masters' network",
+            "none",
+            "A [floating address](../network/floating-address.md#the-masters) for users of the front door."),
     AGENTS("agents", "agent_list", "hosts", "none", "The hosts that run tasks. A master can also be an agent."),
     PUBLIC_AGENTS(
             "public-agents",
@@ -155,8 +161,8 @@ public enum Key {
             "",
             "true or false",
             "`false`",
-            "Whether to install HAProxy for edge, with its service off: on the public agents, or without any on all"
-                    + " agents. `uninstall` leaves it."),
+            "Whether to install HAProxy, keepalived and lego for edge, with their services off: on the public"
+                    + " agents, or without any on all agents. `uninstall` leaves them."),
     FOLDER(
             "folder",
             "",

@@ -119,6 +119,7 @@ public record JoinOrder(
                 Optional.empty(),
                 hosts.names(),
                 usual.network(),
-                false);
+                false,
+                Optional.empty());
     }
 }

@@ -16,7 +16,7 @@ import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.steps.HostSteps;
 import io.slipway.installer.steps.NetworkStep;
-import io.slipway.installer.steps.ResticStep;
+import io.slipway.installer.steps.ProgramStep;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -134,8 +134,8 @@ public record SelfInstall(JoinOrder order, ReleaseArchive release, Host host, St
                 .ifPresent(programs -> progress.accept("installed " + String.join(", ", programs)));
         try {
             if (order.restic()) {
-                new ResticStep(root, timeout, proxy, "")
-                        .provide(host)
+                new ProgramStep(root, timeout, proxy, "")
+                        .provide(host, ProgramStep.Program.RESTIC)
                         .ifPresent(source -> progress.accept("installed restic from " + source));
             }
         } catch (HostException e) {

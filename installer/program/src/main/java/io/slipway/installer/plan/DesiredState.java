@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The desired state of the hosts. Pure. */
@@ -60,6 +61,7 @@ public final class DesiredState {
         List<Item> services = new ArrayList<>();
         if (node.spec().isMaster()) {
             services.add(daemon(items, "master", MASTER_USER, masterSettings(node), node));
+            items.add(address(node));
             if (sealsLogKey()) {
                 services.add(new Item.NoFile(Layout.LOG_KEY));
             }
@@ -97,6 +99,23 @@ public final class DesiredState {
         return servers.stream()
                 .map(server -> numbers.getOrDefault(server, server))
                 .toList();
+    }
+
+    private Item address(Node node) {
+        UnaryOperator<String> number = name -> numbers.getOrDefault(name, name);
+        return inventory
+                .mastersAddress()
+                .map(shared -> new Item.Address(
+                        shared,
+                        number.apply(node.address()),
+                        masters().stream()
+                                .map(Node::address)
+                                .filter(other -> !other.equals(node.address()))
+                                .map(number)
+                                .toList(),
+                        (tls() ? "https://" : "http://") + LOOPBACK + ":"
+                                + inventory.ports().frontDoor()))
+                .orElse(Item.Address.NONE);
     }
 
     private Item engine(Inventory.Docker docker) {
@@ -203,6 +222,9 @@ public final class DesiredState {
                         .map(master -> master.memberId() + "@" + master.address() + ":"
                                 + inventory.ports().log())
                         .collect(Collectors.joining(",")));
+        inventory
+                .mastersAddress()
+                .ifPresent(shared -> settings.merge(ALLOW_HOST, shared, (one, more) -> one + "," + more));
         if (joined.contains(node.spec().address())) {
             settings.put("join", "true");
         }

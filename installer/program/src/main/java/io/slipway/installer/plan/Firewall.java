@@ -47,12 +47,18 @@ public record Firewall(Inventory inventory, HostSpec host, List<String> publishe
     /** One sentence for a finding. */
     public String advice() {
         return "allow "
-                + fromHosts().stream().map(Port::text).collect(Collectors.joining(", ")) + " from the cluster"
+                + fromHosts().stream().map(Port::text).collect(Collectors.joining(", "))
+                + (hasVrrp() ? " and IP protocol 112 (VRRP)" : "") + " from the cluster"
                 + (host.runsTasks()
                         ? " and from the bridges of containers, whose host ports are open to all"
                                 + " until a rule closes them"
                         : "")
                 + "; 'slipway install firewall " + host.address() + " --network CIDR' prints the commands";
+    }
+
+    private boolean hasVrrp() {
+        return (host.isMaster() && inventory.mastersAddress().isPresent())
+                || (inventory.haproxy() && inventory.edgeHosts().contains(host));
     }
 
     private List<Port> ports() {
@@ -149,6 +155,12 @@ public record Firewall(Inventory inventory, HostSpec host, List<String> publishe
             guard(networks).forEach(rule -> lines.add("  '-A " + CHAIN + " " + rule + "' \\"));
             lines.add("  COMMIT '# END slipway' >>/etc/ufw/after.rules");
         }
+        if (hasVrrp()) { // older versions of ufw have no word for it
+            lines.add("sed -i '/^# BEGIN VRRP of slipway/,/^# END VRRP/d' /etc/ufw/after.rules");
+            lines.add("printf '%s\\n' '# BEGIN VRRP of slipway' '*filter' \\");
+            networks.forEach(network -> lines.add("  '-A ufw-after-input -s " + network + " -p 112 -j ACCEPT' \\"));
+            lines.add("  COMMIT '# END VRRP' >>/etc/ufw/after.rules");
+        }
         lines.add("ufw reload");
         return lines;
     }
@@ -164,6 +176,10 @@ public record Firewall(Inventory inventory, HostSpec host, List<String> publishe
                     .forEach(port -> lines.add(
                             "  " + command + "--zone=$zone --add-rich-rule='rule family=ipv4 source address=" + network
                                     + " port port=" + port.range() + " protocol=" + port.protocol() + " accept'"));
+            if (hasVrrp()) {
+                lines.add("  " + command + "--zone=$zone --add-rich-rule='rule family=ipv4 source address=" + network
+                        + " protocol value=112 accept'");
+            }
         }
         open().forEach(port -> lines.add("  " + command + "--zone=$zone --add-port=" + port.text()));
         lines.add("done");

@@ -1,5 +1,6 @@
 package io.slipway.installer.plan;
 
+import io.slipway.runtime.text.VrrpConfig;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -34,6 +35,8 @@ public sealed interface Item {
         ENGINE,
         /** The name servers of a host. */
         RESOLVER,
+        /** The floating address of the masters. */
+        ADDRESS,
         /** A systemd unit. */
         SERVICE
     }
@@ -364,6 +367,58 @@ public sealed interface Item {
         @Override
         public String make() {
             return servers.isEmpty() ? "restore_resolver" : "make_resolver " + fingerprint();
+        }
+    }
+
+    /**
+     * keepalived on a master, with a unit that starts and stops with the master's.
+     *
+     * @param name the floating address
+     * @param own the address of this master
+     * @param peers those of the others
+     * @param door the URL at which this master answers
+     */
+    record Address(String name, String own, List<String> peers, String door) implements Item {
+        /** For a master of a cluster that has none. */
+        public static final Address NONE = new Address("of the masters", "", List.of(), "");
+
+        @Override
+        public Kind kind() {
+            return Kind.ADDRESS;
+        }
+
+        @Override
+        public String fingerprint() {
+            return equals(NONE) ? ABSENT : sha256(config() + Units.address());
+        }
+
+        @Override
+        public String look() {
+            return "look_address";
+        }
+
+        @Override
+        public String make() {
+            return equals(NONE)
+                    ? "remove_address"
+                    : "make_address " + Layout.PROXY + " '" + base64(Units.address()) + "' " + name + " " + own + " "
+                            + String.join(" ", peers) + " <<'END'\n" + base64("# " + fingerprint() + "\n" + config())
+                            + "END";
+        }
+
+        /** Any answer counts. A master that hangs gives the address up. */
+        private String config() {
+            return """
+                    vrrp_script answers {
+                      script "/usr/bin/curl --silent --insecure --noproxy * --max-time 3 --output /dev/null %s/ping"
+                      user nobody
+                      interval 4
+                      fall 2
+                      init_fail
+                    }
+                    """.formatted(door)
+                    + new VrrpConfig(List.of(name), "@DEVICE@", own, peers)
+                            .text("enable_script_security", "track_script {\n    answers\n  }");
         }
     }
 

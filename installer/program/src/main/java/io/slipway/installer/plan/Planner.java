@@ -54,6 +54,7 @@ public final class Planner {
             case LINK -> Reason.different("points to " + there);
             case FOLDER -> Reason.different("owner and mode are " + there);
             case ENGINE -> Reason.different(there.equals("stopped") ? "does not run" : "other settings");
+            case ADDRESS -> Reason.different(there.equals("stopped") ? "does not run" : "other settings");
             case RESOLVER -> Reason.different("asks " + there);
             case RELEASE -> Reason.different(there.equals("unreadable") ? "only root can read it" : "incomplete");
             case USER -> Reason.different("belongs to someone else");
@@ -72,12 +73,13 @@ public final class Planner {
                 : new Reason(Reason.Kind.OUTDATED, "the configuration of " + item.name() + " has changed");
     }
 
-    /** Engine, resolver and users that existed before are not added to the list, so that they are not deleted. */
+    /** Engine and earlier users are not listed, because they stay. Resolver and address have their own removal. */
     private static Set<String> made(List<Item> desired, ObservedState observed) {
         Set<String> made = new TreeSet<>(observed.made());
         for (Item item : desired) {
             boolean foreign = item.kind() == Item.Kind.ENGINE
                     || item.kind() == Item.Kind.RESOLVER
+                    || item.kind() == Item.Kind.ADDRESS
                     || (item.kind() == Item.Kind.USER && !observed.of(item).equals(Item.ABSENT));
             if (!foreign) {
                 made.add(item.id());

@@ -56,6 +56,30 @@ final class Units {
             """ + tail();
     }
 
+    /** It stops before the master, so another takes the address at once. */
+    static String address() {
+        return """
+                # Written by slipway install; changes are lost.
+                [Unit]
+                Description=Floating address of the Slipway masters
+                BindsTo=slipway-master.service
+                After=slipway-master.service
+                StartLimitIntervalSec=0
+
+                [Service]
+                RuntimeDirectory=slipway-address
+                ExecStart=keepalived --dont-fork --vrrp --use-file=/etc/slipway/address.conf \\
+                  --pid=/run/slipway-address/main.pid --vrrp_pid=/run/slipway-address/vrrp.pid
+                ExecReload=/bin/sh -c 'kill -HUP $MAINPID'
+                KillMode=mixed
+                Restart=always
+                RestartSec=2
+
+                [Install]
+                WantedBy=slipway-master.service
+                """;
+    }
+
     /** Not after network-online.target: it may wait for interfaces that never come up, and daemons retry anyway. */
     private static String head(String role, Node node, boolean proxied) {
         StringBuilder text = new StringBuilder();

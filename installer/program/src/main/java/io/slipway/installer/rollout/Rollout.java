@@ -159,7 +159,8 @@ public final class Rollout {
             known = setting.inventory();
             if (known.agentSettings().containsKey(Compatibility.ENFORCE_DISK)
                     && !Compatibility.of(setting.release()).enforcesDisks()) {
-                setting.progress().accept("note: " + Compatibility.ENFORCE_DISK + " has no effect before release 0.4.0");
+                setting.progress()
+                        .accept("note: " + Compatibility.ENFORCE_DISK + " has no effect before release 0.4.0");
                 known = known.withoutAgentSetting(Compatibility.ENFORCE_DISK);
             }
             usable = known;
@@ -272,7 +273,12 @@ public final class Rollout {
                 .findFirst()
                 .orElseThrow();
         work.throwIfMasterFailed("no other master was changed");
-        Map<Node, List<Step>> own = Map.of(joining, Objects.requireNonNull(plan.get(joining)));
+        // It would take the floating address, because the others do not send to it before they are deployed.
+        Map<Node, List<Step>> own = Map.of(
+                joining,
+                Objects.requireNonNull(plan.get(joining)).stream()
+                        .filter(step -> step.item().kind() != Item.Kind.ADDRESS)
+                        .toList());
         work.prepare(own);
         work.on(List.of(joining), (node, steps) -> Restart.activating(steps, "master"), own, "master started");
         work.throwIfMasterFailed("the masters of the cluster were not changed");
@@ -339,6 +345,7 @@ public final class Rollout {
         return !item.activates()
                 && (item.kind() == Item.Kind.ENGINE
                         || item.kind() == Item.Kind.RESOLVER
+                        || item.kind() == Item.Kind.ADDRESS
                         || item.name().equals(Layout.PROXY));
     }
 

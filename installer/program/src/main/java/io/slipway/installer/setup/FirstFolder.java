@@ -134,7 +134,6 @@ public record FirstFolder(
     }
 
     private String text(Inventory inventory) {
-        int edges = inventory.edgeHosts().size();
         StringBuilder text = new StringBuilder("""
                 # What runs on the cluster from its start. Keep this folder in git (docs/ci/apply.md).
                 # After a change, run: slipway apply FOLDER
@@ -148,15 +147,15 @@ public record FirstFolder(
                     package: edge
                     options:
                       service: {public: %s}
-                      node: {count: %s, minimum-health-capacity: %s}
+                      node: {every-agent: true}
+                      # One address for all clients, if the hosts share a network (docs/network/floating-address.md):
+                      # floating: {address: 10.0.0.200}
                       # Certificates for all hosts. This accepts the terms of Let's Encrypt:
                       # tls: {acme-directory: "https://acme-v02.api.letsencrypt.org/directory"}
                 """.formatted(
                         quoted(team),
                         domain.isEmpty() ? "" : quoted(domain) + ", " + quoted("*." + domain),
-                        inventory.edgeHosts().get(0).is(Role.PUBLIC_AGENT),
-                        edges,
-                        edges > 1 ? "0.5" : "0"));
+                        inventory.edgeHosts().get(0).is(Role.PUBLIC_AGENT)));
         String type = alerts.startsWith("https://hooks.slack.com/") ? "slack" : "webhook";
         Map<String, String> receivers = new LinkedHashMap<>();
         receivers.put(

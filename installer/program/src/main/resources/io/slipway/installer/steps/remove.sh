@@ -89,7 +89,7 @@ remove_all() {
     echo "nothing here"
     return 0
   fi
-  restore_resolver || return 1
+  restore_resolver && remove_address || return 1
   listed service | while read -r unit; do
     systemctl disable "$unit" 2>/dev/null
     systemctl stop "$unit" 2>/dev/null

@@ -268,6 +268,66 @@ make_haproxy() ( # PROXY_FILE: edge runs the program itself
   exit 1
 )
 
+install_packages() { # PACKAGE...: gives up soon on a host without a mirror
+  if command -v apt-get >/dev/null 2>&1; then
+    timeout 60 apt-get -q -o Acquire::Retries=0 update
+    DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=120 -o Acquire::Retries=0 \
+      --no-remove --no-install-recommends install "$@"
+  elif command -v dnf >/dev/null 2>&1; then
+    dnf -q -y install "$@"
+  fi </dev/null
+}
+
+# The floating address of the masters. Its unit starts and stops with the master's.
+address_unit=slipway-address.service
+address_config=/etc/slipway/address.conf
+look_address() {
+  [ -f "$R$address_config" ] || { echo absent; return 0; }
+  if systemctl is-active --quiet slipway-master.service && ! systemctl is-active --quiet $address_unit; then echo stopped; return 0; fi
+  sed -n '1s/^# //p' "$R$address_config"
+}
+neighbour() { # ADDRESS DEVICE: prints the MAC address that answers for it
+  ip neighbour delete "$1" dev "$2" 2>/dev/null
+  timeout 2 bash -c "echo >/dev/udp/$1/9; sleep 1.3" 2>/dev/null
+  ip neighbour show to "$1" dev "$2" | sed -n 's/.*lladdr \([^ ]*\).*/\1/p'
+}
+address_user() { # ADDRESS DEVICE MASTER...: prints who has it, unless that is one of the masters
+  floating=$1 device=$2
+  shift 2
+  grep -qsF " $floating/32" "$R$address_config" && return 0
+  [ -z "$(ip -o address show to "$floating")" ] || { echo 'this host itself'; return 0; }
+  found=$(neighbour "$floating" "$device")
+  [ -n "$found" ] || return 0
+  for master; do [ "$(neighbour "$master" "$device")" != "$found" ] || return 0; done
+  echo "the machine with the MAC address $found"
+}
+make_address() ( # PROXY_FILE UNIT_BASE64 ADDRESS OWN MASTER... <BASE64
+  if [ -f "$R$1" ]; then set -a; . "$R$1"; set +a; fi
+  unit=$2 floating=$3 own=$4
+  shift 4
+  has_keepalived() { for program in keepalived curl ip; do command -v $program >/dev/null 2>&1 || return 1; done; }
+  has_keepalived || install_packages keepalived curl
+  has_keepalived || { echo "cannot install keepalived and curl from the packages of this system; install them yourself, or remove 'masters-address'" >&2; exit 1; }
+  network=$(ip -o -4 address show to "$own" | sed -n '1s/^[0-9]*: \([^ ]*\) *inet \([^ ]*\).*/\1 \2/p')
+  device=${network% *}
+  if [ -z "$device" ] || [ -z "$(ip -o -4 route show match "$floating" dev "$device" scope link)" ]; then
+    echo "masters-address is $floating; expected a free address in this master's network ${network#* }" >&2
+    exit 1
+  fi
+  user=$(address_user "$floating" "$device" "$@")
+  [ -z "$user" ] || { echo "masters-address is $floating, which $user has; choose a free address" >&2; exit 1; }
+  base64 -d | sed "s/@DEVICE@/$device/" | base64 | make_file $address_config root 644 &&
+    printf %s "$unit" | make_file /etc/systemd/system/$address_unit root 644 &&
+    systemctl daemon-reload && systemctl enable $address_unit || exit 1
+  ! systemctl is-active --quiet slipway-master.service || systemctl reload-or-restart $address_unit
+)
+remove_address() {
+  [ -f "$R$address_config" ] || return 0
+  systemctl disable $address_unit 2>/dev/null
+  systemctl stop $address_unit 2>/dev/null
+  rm -f "$R/etc/systemd/system/$address_unit" "$R$address_config" && systemctl daemon-reload
+}
+
 # The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
 resolv=$R/etc/resolv.conf
 resolv_before=$R/etc/resolv.conf.before-slipway
@@ -450,6 +510,7 @@ empty_master() { # first|again: its old state is kept in a folder next to its ho
   mkdir -p "$home" && mv "$home" "$home.replaced"
 }
 remove_master() { # removes the master from a host that keeps its agent
+  remove_address || return 1
   systemctl disable slipway-master.service 2>/dev/null
   systemctl stop slipway-master.service 2>/dev/null
   rm -rf "$R/etc/systemd/system/slipway-master.service" "$R/etc/slipway/master.conf" "$R/etc/slipway/initial-admin" \

@@ -300,7 +300,7 @@ class InstallerCommandsTest {
                 .contains(
                         "[\"example.com\", \"*.example.com\"]",
                         "public: false",
-                        "count: 3",
+                        "every-agent: true",
                         "type: slack",
                         "volumes: true")
                 .doesNotContain("marker", "heartbeat");
@@ -346,7 +346,7 @@ class InstallerCommandsTest {
                 .isZero();
         assertThat(folder.resolve("cluster/folder.yaml"))
                 .content()
-                .contains("\"apps\"", "public: true", "count: 1", "type: heartbeat");
+                .contains("\"apps\"", "public: true", "every-agent: true", "type: heartbeat");
         assertThat(out.toString()).contains("Mount one network file system at /var/backups/slipway");
     }
 

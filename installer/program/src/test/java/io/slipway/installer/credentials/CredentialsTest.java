@@ -59,7 +59,7 @@ class CredentialsTest {
     }
 
     private Secrets.Tls issued(Node node) {
-        return Credentials.openOrCreate(state, "plant-1", time).of(List.of(node), Optional.empty());
+        return Credentials.openOrCreate(state, "plant-1", time).of(List.of(node), Optional.empty(), Optional.empty());
     }
 
     private static String file(List<Secrets.TlsFile> files, String name) {

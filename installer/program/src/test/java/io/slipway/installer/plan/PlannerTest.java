@@ -253,7 +253,9 @@ class PlannerTest {
                 } else {
                     boolean listed = made.contains(step.item().id())
                             || step.item().kind() == Item.Kind.USER
-                            || step.item().kind() == Item.Kind.SERVICE;
+                            || step.item().kind() == Item.Kind.SERVICE
+                            || step.item() instanceof Item.Resolver
+                            || step.item() instanceof Item.Address;
                     assertThat(listed)
                             .as("recorded before it is created: " + step.item().id())
                             .isTrue();

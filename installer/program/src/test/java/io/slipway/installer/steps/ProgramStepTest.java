@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ResticStepTest {
+class ProgramStepTest {
     @TempDir
     Path folder;
 
@@ -22,17 +22,18 @@ class ResticStepTest {
                 new FolderMachine("host", Files.createDirectory(folder.resolve("host")), folder.resolve("starts"));
         host.replaceTool("restic", "echo restic 0.12.1 compiled");
         host.replaceTool("apt-get", "echo \"$http_proxy $*\" >" + folder.resolve("asked") + "; exit 100");
-        ResticStep step = new ResticStep(
+        ProgramStep step = new ProgramStep(
                 host.root().toString(), Duration.ofMinutes(2), Map.of("http_proxy", "proxy"), folder.toString());
-        assertThatThrownBy(() -> step.provide(host)).hasMessageContaining("none to copy");
+        assertThatThrownBy(() -> step.provide(host, ProgramStep.Program.RESTIC)).hasMessageContaining("none to copy");
         assertThat(folder.resolve("asked")).content().startsWith("proxy").contains("install restic");
 
         Files.writeString(folder.resolve("restic"), "#!/bin/sh\nexit 126\n");
-        assertThatThrownBy(() -> step.provide(host)).hasMessageContaining("does not run there");
+        assertThatThrownBy(() -> step.provide(host, ProgramStep.Program.RESTIC))
+                .hasMessageContaining("does not run there");
         assertThat(host.root().resolve("usr/local/bin")).isEmptyDirectory();
 
         Files.writeString(folder.resolve("restic"), "#!/bin/sh\necho restic 0.18.0 compiled\n");
-        assertThat(step.provide(host)).isPresent();
-        assertThat(step.provide(host)).isEmpty();
+        assertThat(step.provide(host, ProgramStep.Program.RESTIC)).isPresent();
+        assertThat(step.provide(host, ProgramStep.Program.RESTIC)).isEmpty();
     }
 }
