@@ -11,8 +11,10 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -149,11 +151,19 @@ class InstallDeliveryTest {
         int number = gitea.openPullRequest("greeting");
         job.succeeded(2);
         String preview = "pr-" + number + ".shop.example.com";
-        assertThat(visit(preview)).as("its own database").isEqualTo("Hi, visitor 1");
+        assertThat(visit(preview)).as("without its login").contains(" 401 ");
+        String password = admin.attempt("slipway secret get shop/pr-" + number + "/login")
+                .said()
+                .strip();
+        String login = "Authorization: Basic "
+                + Base64.getEncoder().encodeToString(("ann:" + password).getBytes(StandardCharsets.UTF_8));
+        assertThat(Visitors.visit(edge(), preview, login))
+                .as("its own database")
+                .isEqualTo("Hi, visitor 1");
 
         greet("Hello");
         job.succeeded(3);
-        assertThat(visit(preview)).isEqualTo("Hello, visitor 2");
+        assertThat(Visitors.visit(edge(), preview, login)).isEqualTo("Hello, visitor 2");
         assertThat(visit(PRODUCTION)).isEqualTo("Welcome, visitor 2");
         assertThat(atDesk("slipway preview list")).contains("/shop/pr-" + number);
         assertThat(leftovers(number)).contains("/web", "/db/users/store");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
-import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
@@ -19,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,9 +58,12 @@ class InstallProductionTest {
 
     private final HostSite site = HostSite.shared();
     private final Path desk = site.folder("desk");
+    private final DeskShell shell = new DeskShell(desk);
     private final TestHost outside = site.boot("outside").get(0);
     private final PackageFolder packages = PackageFolder.download(
-            site.folder("packages"), outside, "docker.io haproxy restic busybox-static nftables conntrack");
+            site.folder("packages"),
+            outside,
+            "docker.io haproxy keepalived lego restic busybox-static nftables conntrack");
     private List<TestHost> hosts = boot("m1", "m2", "m3");
     private Pager pager;
 
@@ -105,7 +107,7 @@ class InstallProductionTest {
         Files.writeString(desk.resolve("hook.txt"), pager.webhook());
         Files.writeString(desk.resolve("ping.txt"), pager.heartbeat());
         Files.writeString(desk.resolve("s3.txt"), "tester:" + MARKER);
-        run("mkdir .ssh && cp " + site.key() + " .ssh/id_ed25519");
+        shell.run("mkdir .ssh && cp " + site.key() + " .ssh/id_ed25519");
         try (DockerEngine builder = DockerEngine.onThisNetwork()) {
             builder.start();
             ShopExample.provideImages(builder);
@@ -129,20 +131,22 @@ class InstallProductionTest {
                 .toList();
         assertThat(blocks).as("three commands and a file").hasSize(4);
 
-        run(blocks.get(0));
-        assertThat(run(blocks.get(1)))
+        shell.run(blocks.get(0));
+        assertThat(shell.run(blocks.get(1)))
                 .contains("ops has accepted a test", "alive has accepted a test", "Commands now use the cluster");
         loadImage();
         Files.writeString(desk.resolve("web.yaml"), blocks.get(2));
-        run(blocks.get(3));
+        shell.run(blocks.get(3));
         everyHostServes();
 
         assertThat(pager.alerts()).anyMatch(alert -> alert.id().startsWith("test"));
         assertThat(desk.resolve("cluster/.private/secrets")).doesNotExist();
         assertThat(pager.alerts()).noneMatch(alert -> alert.id().startsWith("backup-"));
 
-        run("sed -i 's/^      service: .*/&\\n      timeouts: {keep-alive: 20}/' cluster/folder.yaml");
-        assertThat(run("slipway install")).contains("0 created, 1 changed").doesNotContain("accepted a test");
+        shell.run("sed -i 's/^      service: .*/&\\n      timeouts: {keep-alive: 20}/' cluster/folder.yaml");
+        assertThat(shell.run("slipway install"))
+                .contains("0 created, 1 changed")
+                .doesNotContain("accepted a test");
         everyHostServes();
     }
 
@@ -156,31 +160,36 @@ class InstallProductionTest {
 
     private void everyHostServes() {
         hosts.forEach(host ->
-                await("curl -fsS --noproxy '*' -m 5 -H 'Host: www.example.com' http://" + host.address() + "/"));
+                shell.await("curl -fsS --noproxy '*' -m 5 -H 'Host: www.example.com' http://" + host.address() + "/"));
     }
 
     private void aDatabaseIsBackedUpAndReadBack() {
-        run("echo " + MARKER + " | slipway secret create shop/key");
-        run("echo '" + DB + "' | slipway deploy -f - && slipway app exec /shop/db -- sh -c 'echo kept >data/row'");
+        shell.run("echo " + MARKER + " | slipway secret create shop/key");
+        shell.run(
+                "echo '" + DB + "' | slipway deploy -f - && slipway app exec /shop/db -- sh -c 'echo kept >data/row'");
         assertThat(gaps()).contains("unprotected-data:/shop/rows");
 
-        run("slipway backup run");
+        shell.run("slipway backup run");
         Await.value(
                 "the first read-back",
                 SOON,
-                () -> gaps().equals(List.of("logs-not-forwarded", "plain-network")) ? true : null);
-        run(
-                "slipway health --production --accept logs-not-forwarded --accept plain-network --reason 'a test' && slipway health --production");
+                () -> Set.copyOf(gaps())
+                                .equals(Set.of("logs-not-forwarded", "no-floating-address:/edge", "plain-network"))
+                        ? true
+                        : null);
+        shell.run(
+                "slipway health --production --accept logs-not-forwarded --accept plain-network --accept no-floating-address:/edge --reason 'a test'");
+        shell.run("slipway health --production");
     }
 
     private List<String> gaps() {
-        return TwoTeams.parse(attempt("slipway health --production --json 2>/dev/null")
+        return TwoTeams.parse(shell.attempt("slipway health --production --json 2>/dev/null")
                         .said())
                 .findValuesAsText("id");
     }
 
     private void aPatchWaitsForAJob() {
-        run("""
+        shell.run("""
             slipway job add shop.build --cmd 'sleep 80; true' --cpus 0.1 --mem 32
             slipway job run shop.build""");
         TestHost busy = Await.value(
@@ -192,48 +201,51 @@ class InstallProductionTest {
                         .findFirst()
                         .orElse(null));
 
-        assertThat(run("slipway install patch --run true " + busy.address())).contains("shop.build");
-        assertThat(TwoTeams.parse(run("slipway job show shop.build --json")).findValuesAsText("successCount"))
+        assertThat(shell.run("slipway install patch --run true " + busy.address()))
+                .contains("shop.build");
+        assertThat(TwoTeams.parse(shell.run("slipway job show shop.build --json"))
+                        .findValuesAsText("successCount"))
                 .contains("1");
         everyHostServes();
     }
 
     private void aTaskIsStoppedAtItsDiskAndADatabaseIsWarned() {
         Instant start = Instant.now();
-        run("slipway app exec /shop/db -- sh -c 'head -c 6700000 /dev/zero >data/big'");
-        run(
+        shell.run("slipway app exec /shop/db -- sh -c 'head -c 6700000 /dev/zero >data/big'");
+        shell.run(
                 "echo 'id: /shop/hog\ncmd: head -c 20000000 /dev/zero >f; sleep 9999\ncpus: 0.1\nmem: 64\ndisk: 5' | slipway app add -f -");
-        await("slipway app status /shop/hog | grep 'disk limit exceeded'");
+        shell.await("slipway app status /shop/hog | grep 'disk limit exceeded'");
         Pager.Alert full = pager.awaitFiring("volume-full", "/shop", start);
         assertThat(full.critical()).isFalse();
 
-        run("slipway app remove /shop/hog --force && slipway app exec /shop/db -- rm data/big");
+        shell.run("slipway app remove /shop/hog --force && slipway app exec /shop/db -- rm data/big");
         pager.awaitEnd(full);
     }
 
     private void aTokenExpires() {
         Instant start = Instant.now();
-        run("slipway auth token create builds --expires 30s | slipway secret create shop/ci");
+        shell.run("slipway auth token create builds --expires 30s | slipway secret create shop/ci");
         Pager.Alert alert = pager.awaitFiring("token-expiring", "/shop/ci", start);
 
-        run(alert.next());
+        shell.run(alert.next());
         pager.awaitEnd(alert);
     }
 
     private void aBackupIsDamaged() {
         Instant start = Instant.now();
         outside.root("rm -r /srv/s3/backups/prod/volumes/*/*/data/*");
-        assertThat(attempt("slipway backup read-back").exitCode()).isEqualTo(1);
+        assertThat(shell.attempt("slipway backup read-back").exitCode()).isEqualTo(1);
         Pager.Alert alert = pager.awaitFiring("volume-backup-damaged", "", start);
 
-        run(alert.next());
+        shell.run(alert.next());
         pager.awaitEnd(alert);
-        assertThat(run("slipway backup rehearse --key-file cluster/.private/backup.key"))
+        assertThat(shell.run("slipway backup rehearse --key-file cluster/.private/backup.key"))
                 .contains("/shop/rows", "has succeeded");
     }
 
     private void theKeyIsSealedAndRotated() {
-        run("echo 'seal-log-key: true' >>cluster.yaml && slipway install deploy && slipway install encrypt --rotate");
+        shell.run(
+                "echo 'seal-log-key: true' >>cluster.yaml && slipway install deploy && slipway install encrypt --rotate");
         hosts.forEach(host -> assertThat(host.root("ls /etc/slipway").lines())
                 .contains("log.key.sealed")
                 .doesNotContain("log.key"));
@@ -252,45 +264,26 @@ class InstallProductionTest {
                                         !host.equals(outside) || file.matches("/var/control|/srv/s3/backups/.*")))
                         .as(host.name())
                         .containsExactly("/var/control"));
-        run("slipway backup state.backup --force");
-        assertThat(run("grep -rlaF " + MARKER + " .").lines()).containsExactly("./s3.txt");
+        shell.run("slipway backup state.backup --force");
+        assertThat(shell.run("grep -rlaF " + MARKER + " .").lines()).containsExactly("./s3.txt");
     }
 
     private void allHostsAreLost() {
-        run(
+        shell.run(
                 "slipway backup run && mv cluster/.private/backup.key . && rm -r .slipway-install cluster.yaml cluster .config");
         hosts.forEach(TestHost::powerOff);
         hosts = boot("n1", "n2", "n3");
         String all = hosts.stream().map(TestHost::address).collect(Collectors.joining(","));
 
-        run(
+        shell.run(
                 "slipway install restore --from s3://backups/prod --s3-endpoint %s --s3-credentials-file s3.txt --key-file backup.key --masters %2$s"
                                 .formatted(s3(), all)
                         + " --agents " + all + " --accept-new-host-keys");
         loadImage();
-        run("slipway install reset-password && slipway backup volume restore --lost --yes");
-        await("slipway app exec /shop/db -- sh -c 'cat data/row; echo $KEY' | tr '\\n' ' ' | grep -q 'kept " + MARKER
-                + "'");
+        shell.run("slipway install reset-password && slipway backup volume restore --lost --yes");
+        shell.await("slipway app exec /shop/db -- sh -c 'cat data/row; echo $KEY' | tr '\\n' ' ' | grep -q 'kept "
+                + MARKER + "'");
         everyHostServes();
         assertThat(gaps()).doesNotContain("plain-secrets", "no-receiver", "no-backups");
-    }
-
-    private void await(String script) {
-        Await.value(script, SOON, () -> attempt(script).exitCode() == 0 ? true : null);
-    }
-
-    private String run(String script) {
-        Instant start = Instant.now();
-        Commands.Outcome outcome = attempt(script);
-        System.out.println("$ " + script.strip() + "\n" + outcome.said() + "("
-                + Duration.between(start, Instant.now()).toSeconds() + " s)");
-        assertThat(outcome.exitCode()).as("%s: %s", script, outcome.said()).isZero();
-        return outcome.said();
-    }
-
-    private Commands.Outcome attempt(String script) {
-        Map<String, String> variables =
-                Map.of("HOME", desk.toString(), "PATH", Release.unpacked() + "/bin:" + System.getenv("PATH"));
-        return Commands.attempt(List.of("sh", "-ec", "cd; " + script), "", variables);
     }
 }

@@ -201,6 +201,7 @@ class EdgeSystemTest {
             cli("app", "restart", "web", "--wait");
             cli("app", "scale", "web", "9", "--wait");
             cli("app", "scale", "web", "2", "--wait");
+            cli("package", "update", "edge", "--set", "timeouts.stop=10", "--wait");
         } finally {
             loading.set(false);
             load.join();
