@@ -94,7 +94,10 @@ class WithoutMastersSystemTest {
             assertThat(ids(fleet, "web", 2)).contains(web.get(1));
             assertThat(ids(fleet, "edge", 1)).containsExactly(edge);
             cli("package", "uninstall", "edge");
-            fleet.frontDoor(1).awaitRunning("edge", 0, SOON);
+            Await.despiteErrors(
+                    "the end of edge",
+                    SOON,
+                    () -> fleet.frontDoor(1).json("/v2/deployments").isEmpty());
         }
     }
 
