@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.slipway.client.Apps;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -85,6 +87,23 @@ class DeployerTest {
                 .map(one -> one.get("line") + " " + one.get("severity").text("") + " "
                         + one.get("code").text("") + " " + one.get("path").text(""))
                 .toList();
+    }
+
+    @Test
+    void onlyThePreviewOfAFolderRunsWithItsLogin() throws IOException {
+        file("shown/folder.yaml", """
+                folder: {name: shown, path: "/shown/${env}", preview: {cpus: 1, mem: 1Gi, login: {fromSecret: "shown/${env}/login"}}}
+                secrets: {"shown/${env}/login": {generate: true}}""");
+        file("shown/web.yaml", "id: /shown/${env}/web\ncmd: serve $PORT0\ninstances: 0\nhosts: ${env}.shown.test\n");
+
+        deployer.apply(
+                folder.resolve("shown"),
+                new DeployOptions().variables(Map.of("env", "pr")).preview(true));
+        deployer.apply(folder.resolve("shown"), new DeployOptions().variables(Map.of("env", "production")));
+
+        Apps apps = new SlipwayClient(cluster.as(ADMIN)).apps();
+        assertThat(apps.get("/shown/pr/web").labels()).containsEntry("HAPROXY_0_LOGIN", "shown/pr/login");
+        assertThat(apps.get("/shown/production/web").labels()).doesNotContainKey("HAPROXY_0_LOGIN");
     }
 
     @Test

@@ -300,7 +300,7 @@ final class WorkloadKind extends ObjectKind {
         for (List<Declared> release : releases) {
             SourceFile first = release.get(0).file();
             cluster.releaser.use(first.release());
-            if (byFile(release.stream()).size() == 1 && cluster.left.isEmpty()) {
+            if (byFile(release.stream()).size() == 1 && cluster.left.isEmpty() && !hasLoginOfPreview(release)) {
                 cluster.releaser.release(first.definition(), null);
             } else {
                 cluster.releaser.release(
@@ -313,6 +313,14 @@ final class WorkloadKind extends ObjectKind {
                     .forEach(done);
         }
         super.apply(List.copyOf(open.values()), done);
+    }
+
+    /** The file itself lacks that login. */
+    private boolean hasLoginOfPreview(List<Declared> release) {
+        return cluster.source.head().at("preview", "login").isObject()
+                && release.stream()
+                        .flatMap(one -> one.json().get("labels").fields().keySet().stream())
+                        .anyMatch(label -> label.matches("HAPROXY_[0-9]+_LOGIN"));
     }
 
     /** Only for a step that waits. */
