@@ -93,12 +93,16 @@ class WithoutMastersSystemTest {
                     "a replacement", SOON, () -> !ids(fleet, "web", 2).contains(web.get(0)));
             assertThat(ids(fleet, "web", 2)).contains(web.get(1));
             assertThat(ids(fleet, "edge", 1)).containsExactly(edge);
-            cli("package", "uninstall", "edge");
-            Await.despiteErrors(
-                    "the end of edge",
-                    SOON,
-                    () -> fleet.frontDoor(1).json("/v2/deployments").isEmpty());
+            uninstallEdge(fleet);
         }
+    }
+
+    private void uninstallEdge(MasterFleet fleet) {
+        cli("package", "uninstall", "edge");
+        Await.despiteErrors(
+                "the end of edge",
+                SOON,
+                () -> fleet.frontDoor(1).json("/v2/deployments").isEmpty());
     }
 
     private void deploy(MasterFleet fleet) {
