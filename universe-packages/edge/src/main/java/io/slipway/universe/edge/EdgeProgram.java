@@ -101,8 +101,9 @@ public final class EdgeProgram {
         PrivateFolder folder = PrivateFolder.create(ports);
         HaProxy haproxy = new HaProxy(program, folder.path());
         folder.predecessor().ifPresent(haproxy::succeed);
-        AtomicReference<Optional<FloatingAddress>> floating = new AtomicReference<>(Optional.empty());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy, floating.get()), "stop"));
+        AtomicReference<FloatingAddress> floating = new AtomicReference<>();
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> stop(haproxy, Optional.ofNullable(floating.get())), "stop"));
         check(ports.settings(), haproxy);
         List<Integer> closed = closedPorts(ports, haproxy);
         if (closed.isEmpty()) {
@@ -110,7 +111,7 @@ public final class EdgeProgram {
         }
         try {
             EdgeProgram running = new EdgeProgram(ports, haproxy, folder.answers());
-            floating.set(running.extras.floating());
+            running.extras.floating().ifPresent(floating::set);
             running.checkPorts(ports, closed);
             running.run(ports);
         } catch (ClientException e) {

@@ -50,7 +50,7 @@ record PrivateFolder(Path path, Optional<Predecessor> predecessor) {
                         found.add(other);
                     }
                 } catch (NoSuchFileException e) {
-                    continue; // its instance has just ended
+                    // Its instance has just ended.
                 }
             }
         }

@@ -112,7 +112,11 @@ final class Keepalived {
             boolean unused = Retry.every(Duration.ofMillis(20))
                     .within(Clock.system(), PATIENCE)
                     .await(() -> Files.exists(folder.resolve("vrrp.pid")));
-            var sent = Programs.run(new ProcessBuilder("/bin/sh", "-c", "kill -HUP " + present.pid()), PATIENCE);
+            Programs.Result sent =
+                    Programs.run(new ProcessBuilder("/bin/sh", "-c", "kill -HUP " + present.pid()), PATIENCE);
+            if (!sent.ok()) {
+                throw new IOException("keepalived did not take its new peers: " + sent.output());
+            }
         } else {
             master = false;
             process = start(config);
