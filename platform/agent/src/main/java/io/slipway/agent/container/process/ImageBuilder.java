@@ -137,6 +137,7 @@ record ImageBuilder(Path program, Optional<String> lack) {
         variables.put("CONTAINERS_STORAGE_CONF", own.resolve("storage.conf").toString());
         variables.put("CONTAINERS_CONF", own.resolve("containers.conf").toString());
         variables.put("XDG_RUNTIME_DIR", own.resolve("run").toString());
+        variables.put("BUILDAH_FORMAT", "docker"); // OCI's has neither SHELL nor HEALTHCHECK
         // Root's runtime would move the steps of a build out of the task's cgroup.
         variables.put("BUILDAH_ISOLATION", team(spec).isPresent() ? "rootless" : "chroot");
         team(spec).ifPresent(team -> {

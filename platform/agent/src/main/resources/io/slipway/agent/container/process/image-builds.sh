@@ -21,6 +21,11 @@ fail() {
     exit 125
 }
 
+# The kernel takes a map in only one write, and printf may make one for each line.
+at_once() { # TEXT
+    printf '%s\n' "$1" | dd bs=4096 iflag=fullblock
+}
+
 enter() { # UID FIRST COUNT PROGRAM...
     as_user="setpriv --reuid=$1 --regid=$1 --clear-groups --no-new-privs"
     map="0 $1 1
@@ -31,8 +36,7 @@ enter() { # UID FIRST COUNT PROGRAM...
     $as_user --inh-caps=+sys_admin --ambient-caps=+sys_admin unshare --user sleep 600 >/dev/null &
     holder=$!
     while [ "/proc/$holder/ns/user" -ef /proc/self/ns/user ] && [ -e "/proc/$holder/ns/mnt" ]; do sleep 0.005; done
-    # The kernel takes only one write, and the printf of bash makes one for each line.
-    { env printf '%s\n' "$map" >"/proc/$holder/uid_map" && env printf '%s\n' "$map" >"/proc/$holder/gid_map" &&
+    { at_once "$map" >"/proc/$holder/uid_map" && at_once "$map" >"/proc/$holder/gid_map" &&
         command exec 6<"/proc/$holder/ns/user"; } 2>/dev/null
     failed=$?
     { $as_user sh -c 'kill -s KILL "$0"' "$holder"; wait "$holder"; } 2>/dev/null
@@ -88,9 +92,19 @@ toml() { # TEXT
     printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
 }
 
+# A short name means Docker Hub, as for apps, unless the node has registries to search. Its mirrors still apply.
+short_names() {
+    cat /etc/containers/registries.conf /etc/containers/registries.conf.d/*.conf 2>/dev/null |
+        grep -qE '^ *(unqualified-search-registries *= *\[ *[^] ]|unqualified-search-registries *= *\[ *$|\[registries\.)' &&
+        return 0
+    mkdir -p .config/containers/registries.conf.d &&
+        echo 'unqualified-search-registries = ["docker.io"]' >.config/containers/registries.conf.d/slipway.conf
+}
+
 configure() { # UID MIB: in a subshell
     PATH=$system_path
     own=$PWD/.buildah
+    short_names || return
     cd -P "$stores" || return
     if [ "$2" -gt 0 ]; then
         if flock -n -x 9; then trim "$1" "$2" || return; fi
