@@ -77,6 +77,7 @@ record ContainerSetup(
         Attributes attributes = AgentFeature.PROCESS_VOLUMES.describe(given, isolation.canMount() && socket != null);
         attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
         attributes = AgentFeature.BUILD_IMAGES.describe(attributes, isolation.canBuildImages());
+        attributes = AgentFeature.TASK_IDENTITY.describe(attributes, true);
         attributes = NetworkFolders.describe(AgentFeature.NAMED_VOLUMES.describe(attributes, true));
         if (config.containers().enforceDisk()) {
             attributes = attributes.with(AgentInfo.ENFORCE_DISK_ATTRIBUTE, new Value.Text(AgentFeature.YES));

@@ -203,7 +203,7 @@ class LevelThreeStateTest {
                         "secret " + team + "/key folder.yaml true");
         Folder review = all.get(new FolderId("/" + team + "/pr-7", "review"));
         assertThat(review.preview())
-                .contains(new Preview(review.applied().time().plus(Duration.ofDays(90)), 1, 1024, false));
+                .contains(new Preview(review.applied().time().plus(Duration.ofDays(90)), 1, 1024, false, false));
         assertThat(review.entries()).hasSize(1);
     }
 

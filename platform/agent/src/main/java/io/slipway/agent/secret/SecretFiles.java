@@ -11,8 +11,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +39,7 @@ import org.slf4j.LoggerFactory;
 public record SecretFiles(Path work) {
     private static final Logger LOG = LoggerFactory.getLogger(SecretFiles.class);
     private static final String MOUNTED = ".mounted";
+    private static final String NEXT = ".next";
 
     /** The folder of a container's files; the task's user must own it. */
     public Path folder(ContainerId container) {
@@ -76,6 +81,30 @@ public record SecretFiles(Path work) {
             Path file = folder.resolve(String.valueOf(number++));
             create(file, secret.getValue().getBytes(StandardCharsets.UTF_8), 0600);
             Sandboxes.link(sandbox, secret.getKey(), file, "the file '" + secret.getKey() + "' of a secret");
+        }
+    }
+
+    /**
+     * Gives one of the files of {@link #write} a new value, in one step. The task owns its folder, so the new file is
+     * made outside of that.
+     *
+     * @param names all that were written
+     */
+    public void replace(ContainerId container, Set<String> names, String name, String value) throws IOException {
+        Path file = folder(container)
+                .resolve(String.valueOf(new TreeSet<>(names).headSet(name).size()));
+        Path next = root().resolve(container.value() + NEXT);
+        PosixFileAttributes old = Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        Files.deleteIfExists(next);
+        try {
+            create(next, value.getBytes(StandardCharsets.UTF_8), 0600);
+            PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
+            view.setPermissions(old.permissions());
+            view.setOwner(old.owner());
+            view.setGroup(old.group());
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(next);
         }
     }
 

@@ -107,6 +107,9 @@ public final class TaskRun {
                 record.task().group() != null);
         this.dump = new TaskDump(record, services, threads, machine, this::perform, events.loading());
         this.checks = new TaskChecks(record, services, machine, reports, this::perform);
+        if (!latest().state().terminal()) {
+            secrets.renewWhile(() -> machine.phase() == TaskMachine.Phase.RUNNING);
+        }
     }
 
     /** Starts it. */
@@ -265,7 +268,8 @@ public final class TaskRun {
         reports.connected();
         restarter.release();
         if (machine.phase() == TaskMachine.Phase.AWAITING_SECRETS
-                || (restartable && machine.phase() == TaskMachine.Phase.RUNNING && !hasSecrets())) {
+                || (machine.phase() == TaskMachine.Phase.RUNNING
+                        && ((restartable && !hasSecrets()) || secrets.renews()))) {
             secrets.request();
         }
     }

@@ -5,10 +5,16 @@ import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.secret.FileContents;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.TaskIdentity;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +31,7 @@ final class TaskSecrets {
     private final TaskThreads threads;
     private final Consumer<FromAgent> master;
     private SecretValues values = SecretValues.NONE;
+    private Optional<EventLoop.Timer> renewal = Optional.empty();
 
     /** @param master sends a message to the master; drops it without a session */
     TaskSecrets(TaskRecord record, TaskServices services, TaskThreads threads, Consumer<FromAgent> master) {
@@ -56,11 +63,38 @@ final class TaskSecrets {
         values = SecretValues.of(wanted, received);
     }
 
-    /** Takes the master's answer for a task that runs already, unless a secret has been deleted. */
+    /** Takes the master's answer for a task that runs already. Of the values that it has, only its ID token changes. */
     void receiveAgain(Map<String, String> received) {
-        if (SecretValues.missing(record.task(), received).isEmpty()) {
+        if (!hasVariables() && SecretValues.missing(record.task(), received).isEmpty()) {
             receive(received);
         }
+        TaskIdentity.of(record.task())
+                .map(identity -> received.get(identity.secret()))
+                .ifPresent(token -> threads.blocking(() -> replaceIdentity(token)));
+    }
+
+    private void replaceIdentity(String token) {
+        try {
+            Set<String> names = record.task().command().secrets().files().keySet();
+            services.secretFiles().replace(record.containerId(), names, TaskIdentity.FILE, token);
+        } catch (IOException e) {
+            LOG.warn("task {}: cannot renew its ID token: {}", record.task().taskId(), e.toString());
+        }
+    }
+
+    /** Asks for a new ID token four times in the life of one, so that it outlasts a failed attempt. */
+    void renewWhile(BooleanSupplier running) {
+        renewal = TaskIdentity.of(record.task())
+                .map(identity -> services.loop().every(Duration.ofMillis(identity.seconds() * 250L), () -> {
+                    if (running.getAsBoolean()) {
+                        request();
+                    }
+                }));
+    }
+
+    /** Whether it has an ID token, which may have expired while the agent had no master. */
+    boolean renews() {
+        return renewal.isPresent();
     }
 
     /** Takes the variables that an earlier agent process gave to the container. The files are still there. */
@@ -114,6 +148,7 @@ final class TaskSecrets {
     /** Forgets the values and deletes the files. */
     void remove() {
         values = SecretValues.NONE;
+        renewal.ifPresent(EventLoop.Timer::cancel);
         if (!hasFiles()) {
             return;
         }

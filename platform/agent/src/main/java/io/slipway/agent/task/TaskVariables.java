@@ -6,6 +6,7 @@ import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.TaskIdentity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,8 @@ final class TaskVariables {
     private static Map<String, String> withIdentity(
             Map<String, String> variables, TaskRecord record, AgentId agent, String sandbox) {
         variables.put("MESOS_SANDBOX", sandbox);
+        TaskIdentity.of(record.task())
+                .ifPresent(any -> variables.put(TaskIdentity.VARIABLE, sandbox + "/" + TaskIdentity.FILE));
         variables.put("MESOS_DIRECTORY", record.sandbox().toString());
         variables.put("MESOS_AGENT_ID", agent.value());
         variables.put("MESOS_SLAVE_ID", agent.value());

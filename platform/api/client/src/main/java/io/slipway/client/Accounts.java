@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 public final class Accounts {
     private static final String AUTH = "/acs/api/v1/auth";
     private static final String USERS = "/acs/api/v1/users";
+    private static final String TRUSTS = "/acs/api/v1/trusts";
+    private static final String IDENTITY = "/acs/identity";
     private static final String SSO = "/acs/api/v1/sso";
     private static final String TOKENS = "/acs/api/v1/tokens";
 
@@ -169,6 +171,45 @@ public final class Accounts {
     public Optional<String> authority() {
         var answer = api.exchange(HttpRequest.get("/ca/dcos-ca.crt"));
         return answer.status() == 200 ? Optional.of(answer.text()) : Optional.empty();
+    }
+
+    /** The issuers that accounts trust, by name. For admins. */
+    public Map<String, Json> trusts() {
+        return api.get(TRUSTS).get("trusts").fields();
+    }
+
+    /** Creates or replaces a trust: {@code account}, {@code issuer}, {@code claims} and more. For admins. */
+    public void trust(String name, Json terms) {
+        api.send("PUT", TRUSTS + "/" + Paths.segment(name), terms);
+    }
+
+    /** Removes a trust, which ends its tokens. */
+    public void distrust(String name) {
+        api.send("DELETE", TRUSTS + "/" + Paths.segment(name), Json.MISSING);
+    }
+
+    /**
+     * Logs in with the ID token of a trusted issuer. The answer has {@code token}, {@code uid} and {@code expires}.
+     *
+     * @param preview the only path that the new token is for
+     */
+    public Json exchange(String idToken, Optional<String> trust, Optional<String> preview) {
+        Json body = Json.object()
+                .with("token", idToken)
+                .with("trust", trust.map(Json::of).orElse(Json.MISSING))
+                .with("preview", preview.map(Json::of).orElse(Json.MISSING));
+        return api.send("POST", AUTH + "/exchange", body);
+    }
+
+    /** The discovery document for the ID tokens of tasks. */
+    public Json identity() {
+        return api.get(IDENTITY + "/.well-known/openid-configuration");
+    }
+
+    /** Changes the issuer of those tokens, their key, or both. For admins. */
+    public Json changeIdentity(Optional<String> issuer, boolean rotate) {
+        Json body = Json.object().with("issuer", issuer.map(Json::of).orElse(Json.MISSING));
+        return api.send("PATCH", IDENTITY, body.with("rotate", rotate));
     }
 
     private static String user(String uid) {

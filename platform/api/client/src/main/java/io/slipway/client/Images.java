@@ -29,6 +29,11 @@ public final class Images {
      */
     public record Check(String problem, String digest, boolean present) {}
 
+    /** The registries for all teams, each with {@code app}, {@code addresses} and maybe its own {@code certificate}. */
+    public List<Json> registries() {
+        return api.get("/slipway/v1/images/registries").get("registries").items();
+    }
+
     /** The images of an agent. Fails with the status 409 if it has no engine. */
     public List<Image> list(String agentId) {
         return api.get(path(agentId)).get("images").items().stream()

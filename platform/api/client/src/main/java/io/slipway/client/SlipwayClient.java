@@ -112,6 +112,11 @@ public final class SlipwayClient {
         return new Bundles(api);
     }
 
+    /** The {@code warnings} of a controller of the package jenkins. Fails with the status 503 if it is not healthy. */
+    public Json jenkinsHealth(String name) {
+        return api.get(Paths.below("/service", name) + "/slipway-health/");
+    }
+
     /** The routes, certificates and problems of one instance of the load balancer at {@code /service/<name>}. */
     public Json edgeStatus(String name) {
         return api.get(Paths.below("/service", name) + "/status");

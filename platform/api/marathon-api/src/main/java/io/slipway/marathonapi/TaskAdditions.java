@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import io.slipway.runtime.format.Since;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,37 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskAdditions(
         @Since(level = 2, feature = "a config file") List<ConfigFile> files,
-        @Since(level = 3, feature = "building images") boolean buildImages) {
+        @Since(level = 3, feature = "building images") boolean buildImages,
+        @Since(level = 4, feature = "the identity of tasks") Optional<Identity> identity) {
+
+    /**
+     * The ID token that each task gets.
+     *
+     * @param seconds for how long one is valid
+     */
+    public record Identity(String audience, int seconds) {
+
+        private static final int SECONDS_MIN = 10;
+        private static final int SECONDS_MAX = 86_400;
+        private static final int AUDIENCE_MAX = 256;
+
+        private static Identity read(JsonFields fields) {
+            return new Identity(fields.required("audience"), fields.integerOrDefault("lifetime"));
+        }
+
+        private void check(String at, List<Violation> violations) {
+            if (audience.isBlank() || audience.length() > AUDIENCE_MAX) {
+                violations.add(new Violation(at + "/audience", "expected 1 to " + AUDIENCE_MAX + " characters"));
+            }
+            if (seconds < SECONDS_MIN || seconds > SECONDS_MAX) {
+                violations.add(new Violation(
+                        at + "/lifetime", "is " + seconds + "; expected " + SECONDS_MIN + " s to 24 hours"));
+            }
+        }
+    }
+
     /** A task as in Marathon. */
-    public static final TaskAdditions NONE = new TaskAdditions(List.of(), false);
+    public static final TaskAdditions NONE = new TaskAdditions(List.of(), false, Optional.empty());
 
     /** Copies the list. */
     public TaskAdditions {
@@ -25,7 +54,7 @@ public record TaskAdditions(
 
     /** Returns a copy with these files. */
     public TaskAdditions withFiles(List<ConfigFile> others) {
-        return new TaskAdditions(others, buildImages);
+        return new TaskAdditions(others, buildImages, identity);
     }
 
     /** Reads the fields from an object that has others too, without checking them. */
@@ -35,7 +64,9 @@ public record TaskAdditions(
 
     static TaskAdditions read(JsonFields fields) {
         return new TaskAdditions(
-                fields.objects(ConfigFile.FIELD, ConfigFile::read), fields.flagOrDefault("buildImages"));
+                fields.objects(ConfigFile.FIELD, ConfigFile::read),
+                fields.flagOrDefault("buildImages"),
+                Optional.ofNullable(fields.object("identity", Identity::read)));
     }
 
     void write(ObjectNode holder) {
@@ -43,10 +74,13 @@ public record TaskAdditions(
         if (buildImages) {
             holder.put("buildImages", true);
         }
+        identity.ifPresent(one ->
+                holder.putObject("identity").put("audience", one.audience()).put("lifetime", one.seconds()));
     }
 
     /** @param at the path of the object that has these fields */
     void check(String at, boolean hasImage, @Nullable String user, List<Violation> violations) {
+        identity.ifPresent(one -> one.check(at + "/identity", violations));
         if (buildImages && hasImage) {
             violations.add(new Violation(
                     at + "/buildImages",

@@ -36,6 +36,8 @@ public enum AgentFeature {
             "build-images",
             "cannot build images; that needs Slipway 0.3 as root on Linux with user namespaces, buildah and runc."
                     + " The agent's log says at its start what is missing"),
+    /** The field {@code identity}. */
+    TASK_IDENTITY("task-identity", "cannot renew the ID token of a task; upgrade it to Slipway 0.4"),
     ;
 
     /** The attribute with the mount points of an agent's network file systems, which other nodes may have too. */

@@ -39,6 +39,14 @@ public record TaskOwner(boolean job, String path) {
                 .map(matcher -> ofApp(matcher.group(1).replace('_', '/')));
     }
 
+    /**
+     * Whether another framework has marked a task as the build of a pull request, as in {@code shop_ci@linux--pr-1}.
+     * It then has no more rights than a preview.
+     */
+    public static boolean isOfPullRequest(String task) {
+        return task.indexOf("--pr-", task.indexOf('@') < 0 ? task.length() : task.indexOf('@')) >= 0;
+    }
+
     /** The path of the owner of a task; the root if it has none. */
     public static String pathOf(String task) {
         return ofTask(task).map(TaskOwner::path).orElse("/");

@@ -7,7 +7,7 @@ import io.slipway.runtime.files.Sha256;
  * stores it in the secret {@link #SECRET} below its id.
  */
 public final class RegistryKey {
-    /** The secret, with {@code {"key":"...","addresses":["HOST:PORT"]}}. */
+    /** The secret, with {@code {"key":"...","addresses":["HOST:PORT"]}} and maybe its {@code certificate}. */
     public static final String SECRET = "task-logins";
 
     /** The user of tasks is this, followed by the top-level name of their path, and maybe by a slash and more. */

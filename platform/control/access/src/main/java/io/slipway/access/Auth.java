@@ -13,6 +13,8 @@ import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.sso.SingleSignOn;
+import io.slipway.access.sso.TokenExchange;
+import io.slipway.access.teams.PreviewPaths;
 import io.slipway.access.tokens.Claims;
 import io.slipway.access.tokens.ExpiringTokens;
 import io.slipway.access.tokens.Sessions;
@@ -22,6 +24,7 @@ import io.slipway.access.users.SigningKey;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.Router;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.TaskIdentity;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
@@ -31,6 +34,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
+import io.slipway.runtime.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +47,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Authentication and authorization at the front door of a master. Thread-safe. */
@@ -68,6 +73,9 @@ public final class Auth implements AutoCloseable {
     private final String salt;
     private final HttpHandler api;
     private final Optional<SingleSignOn> singleSignOn;
+    private final Tokens tokens = new Tokens();
+    private final TokenExchange exchange;
+    private final Clock clock;
 
     /**
      * The audit log.
@@ -103,7 +111,7 @@ public final class Auth implements AutoCloseable {
                 new Directory.Settings(AuthConfig.LOGIN, AuthConfig.KEY_AGE, config.first()),
                 cryptoExecutor,
                 keys);
-        Tokens tokens = new Tokens();
+        this.clock = loop.clock();
         Sessions sessions = new Sessions(
                 directory::accounts,
                 tokens,
@@ -130,8 +138,15 @@ public final class Auth implements AutoCloseable {
         this.singleSignOn = config.on()
                 ? Optional.of(new SingleSignOn(directory, context, providerThreads, sessions))
                 : Optional.empty();
+        this.exchange = new TokenExchange(
+                directory::accounts,
+                sessions,
+                tokens,
+                clock,
+                providerThreads,
+                config.sights().policies());
         this.api = singleSignOn.isPresent()
-                ? routes.routes(cluster, passwords, cryptoExecutor, loop.clock(), auditLog.api(), singleSignOn.get())
+                ? routes.routes(cluster, passwords, cryptoExecutor, clock, auditLog.api(), singleSignOn.get(), exchange)
                 : routes.routesWithoutLogin(cluster);
     }
 
@@ -180,6 +195,26 @@ public final class Auth implements AutoCloseable {
             problems.addAll(new ExpiringTokens(directory.accounts().tokens(), inSecrets).problems(now));
         }
         return health().withProblems(problems);
+    }
+
+    /**
+     * Connects what starts later.
+     *
+     * @param frontDoor the URL of this master
+     */
+    public void connect(PreviewPaths previews, Supplier<String> frontDoor) {
+        exchange.follow(previews);
+        directory.provideIdentity(frontDoor);
+    }
+
+    /** A new ID token for a task; empty while the cluster has no key for those. */
+    public Optional<String> identityToken(TaskIdentity task) {
+        boolean inPreview = config.sights()
+                .teams()
+                .get()
+                .preview(PathId.absolute(task.path()))
+                .isPresent();
+        return directory.accounts().identity().map(keys -> tokens.sign(task, inPreview, keys, clock.now()));
     }
 
     /** Whether users have to log in. */

@@ -1,5 +1,6 @@
 package io.slipway.folders;
 
+import io.slipway.access.teams.PreviewPaths;
 import io.slipway.folders.ledger.Folder;
 import io.slipway.folders.ledger.FolderId;
 import io.slipway.folders.ledger.FolderRecord;
@@ -19,10 +20,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Keeps the {@link Ledger} in the log, and removes the previews that have ended. Thread-safe. */
-public final class Folders {
+public final class Folders implements PreviewPaths {
     private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int LEVEL_OF_SEPARATION = 4;
 
     private final FoldersCore core = new FoldersCore();
     private final Shell<FoldersCore, FolderRecord, FolderRecord> shell;
@@ -30,6 +33,7 @@ public final class Folders {
     private final FolderCluster cluster;
     private final Set<FolderId> busy = ConcurrentHashMap.newKeySet();
     private final Map<FolderId, List<String>> left = new ConcurrentHashMap<>();
+    private volatile boolean leads;
 
     /** Joins the log, which must not have been started yet. */
     public Folders(ComponentContext context, ReplicatedLog log, FolderCluster cluster) {
@@ -42,6 +46,36 @@ public final class Folders {
     /** As this master knows it. */
     public Ledger known() {
         return core.ledger();
+    }
+
+    @Override
+    public Set<PathId> apart() {
+        return core.apart();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return leads;
+    }
+
+    @Override
+    public CompletableFuture<List<String>> othersAt(PathId path) {
+        return cluster.contents()
+                .thenCombineAsync(
+                        read(),
+                        (contents, ledger) -> core.apart().contains(path)
+                                ? List.of()
+                                : Stream.concat(
+                                                contents.within(path).stream(),
+                                                ledger.folders().keySet().stream()
+                                                        .filter(id -> id.group().isWithin(path))
+                                                        .map(FolderId::toString))
+                                        .toList());
+    }
+
+    /** Whether new previews are apart from their teams. */
+    boolean separates() {
+        return shell.formatLevel() >= LEVEL_OF_SEPARATION;
     }
 
     /** Fails like {@link Shell#submit}. */
@@ -133,11 +167,13 @@ public final class Folders {
     private final class Leading implements Shell.LeadershipListener<FoldersCore> {
         @Override
         public void leading(FoldersCore present) {
+            leads = true;
             left.clear();
         }
 
         @Override
         public void following() {
+            leads = false;
             left.clear();
         }
     }

@@ -1,6 +1,7 @@
 package io.slipway.folders;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.access.permissions.Requester;
 import io.slipway.folders.ledger.Contents;
 import io.slipway.folders.ledger.Entry;
 import io.slipway.folders.ledger.Folder;
@@ -30,6 +31,7 @@ import io.slipway.http.paths.Target;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
+import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,6 +126,12 @@ public final class FoldersApi implements HttpHandler {
     private CompletableFuture<HttpResponse> record(HttpRequest request, FolderId id) {
         FolderChange change =
                 JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), FolderChange.class);
+        request.attached(Requester.class)
+                .flatMap(who -> who.sender().previewPath())
+                .filter(own -> change.preview().isEmpty() || !own.equals(id.group()))
+                .ifPresent(own -> {
+                    throw new ApiError(403, "this token is for the preview " + own + "; apply that with --preview");
+                });
         String user = users.apply(request);
         boolean dryRun = request.query().flag("dryRun", false);
         return folders.cluster()
@@ -134,7 +142,8 @@ public final class FoldersApi implements HttpHandler {
                             .forEach(item -> contents.fingerprint(new ObjectKey(item.kind(), item.id())));
                     return folders.change((ledger, now) -> {
                         Stamp stamp = new Stamp(now, user, change.commit(), change.buildUrl());
-                        FolderRecord record = new Recording(ledger, id, change, stamp, contents).decide();
+                        FolderRecord record =
+                                new Recording(ledger, id, change, stamp, contents, folders.separates()).decide();
                         return dryRun ? Optional.empty() : Optional.of(record);
                     });
                 })

@@ -4,9 +4,11 @@ import io.slipway.folders.ledger.FolderRecord;
 import io.slipway.folders.ledger.Ledger;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
 import io.slipway.runtime.format.Since;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The folders in the log. Changed on its event loop only; any thread can read the {@link #ledger}. */
@@ -19,6 +21,8 @@ final class FoldersCore implements Core<FolderRecord> {
 
     private volatile Ledger ledger = Ledger.EMPTY;
 
+    private volatile Set<PathId> apart = Set.of();
+
     private record Snapshot(List<FolderRecord.Changed> folders) {}
 
     /** The present state. */
@@ -26,10 +30,16 @@ final class FoldersCore implements Core<FolderRecord> {
         return ledger;
     }
 
+    /** That of the ledger; asked for with each request of a task. */
+    Set<PathId> apart() {
+        return apart;
+    }
+
     @Override
     public void apply(FolderRecord record) {
         Ledger before = ledger;
         ledger = before.apply(record);
+        apart = ledger.apart();
     }
 
     @Override
@@ -63,9 +73,13 @@ final class FoldersCore implements Core<FolderRecord> {
 
     @Override
     public void restore(byte[] snapshot) {
-        ledger = Ledger.EMPTY;
+        Ledger restored = Ledger.EMPTY;
         if (snapshot.length > 0) {
-            CODEC.decode(snapshot, Snapshot.class).folders().forEach(this::apply);
+            for (FolderRecord record : CODEC.decode(snapshot, Snapshot.class).folders()) {
+                restored = restored.apply(record);
+            }
         }
+        ledger = restored;
+        apart = restored.apart();
     }
 }

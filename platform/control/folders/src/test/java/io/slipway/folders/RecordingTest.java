@@ -43,7 +43,7 @@ class RecordingTest {
         };
         FolderChange change =
                 new FolderChange(NOW.commit(), Optional.empty(), preview, List.of(items), List.of(), takeOver, false);
-        core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, NOW, contents).decide())));
+        core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, NOW, contents, true).decide())));
     }
 
     private void record(FolderId id, FolderChange.Item... items) {

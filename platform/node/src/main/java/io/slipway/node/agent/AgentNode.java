@@ -101,6 +101,8 @@ public final class AgentNode implements Node {
                                 ports.vipSources(),
                                 process.ids(),
                                 process.clock()));
+        RegistryCertificates certificates = new RegistryCertificates(RegistryCertificates.FOLDERS, settings.home());
+        process.closers().add("registries", new FeedFollower("registries-copy", ports.vipSources(), certificates));
         containers.guardAlso(network.vips()::table);
         HttpHandler api = new AgentNetworkApi(
                 containers,

@@ -41,12 +41,12 @@ record NetworkSurroundings(
         TeamsView view = teams.view();
         return view.users().entrySet().stream()
                 .map(user -> {
-                    boolean team = view.teams().containsKey(user.getKey());
+                    boolean team = view.teams().containsKey(TeamsView.ownerOf(user.getKey()));
                     return new Party(
                             user.getKey(),
                             user.getValue().uid(),
                             team,
-                            team || isDeveloped(PathId.ROOT.child(user.getKey())));
+                            team || isDeveloped(PathId.ROOT.child(TeamsView.ownerOf(user.getKey()))));
                 })
                 .toList();
     }

@@ -106,6 +106,9 @@ record SharedComponents(
                 Components.onSharedLoop(base),
                 log,
                 new FolderWiring(master, scheduler, jobs, secrets, teams, policies));
+        teams.follow(folders);
+        auth.connect(folders, config::publicUrl);
+        logins.signWith(auth::identityToken);
         return new SharedComponents(
                 epochs,
                 admission,

@@ -70,12 +70,17 @@ public final class RegistryProgram {
         HttpTransport cluster = connection(
                 environment,
                 environment.getOrDefault("SLIPWAY_ACCOUNT_TOKEN", environment.getOrDefault("SLIPWAY_TOKEN", "")));
+        Optional<OwnCertificate> own = settings.ownCertificate() && !settings.tls()
+                ? Optional.of(OwnCertificate.in(sandbox.resolve("images/.certificates"), settings.addresses()))
+                : Optional.empty();
+        String published = own.isPresent() ? own.get().pem() : "";
         Logins logins = new Logins(
                 settings.users() ? Optional.of(Files.readString(sandbox.resolve("users"))) : Optional.empty(),
-                settings.teams() ? Optional.of(teams(settings, environment, cluster)) : Optional.empty(),
+                settings.teams() ? Optional.of(teams(settings, environment, cluster, published)) : Optional.empty(),
                 clock);
-        Optional<ServerTls> tls =
-                settings.tls() ? Optional.of(tls(Files.readString(sandbox.resolve("tls.pem")))) : Optional.empty();
+        Optional<ServerTls> tls = settings.tls()
+                ? Optional.of(tls(Files.readString(sandbox.resolve("tls.pem"))))
+                : own.map(one -> tls(one.keys()));
         Store store = new Store(sandbox.resolve("images"));
         Pushes pushes = new Pushes(clock);
         Distribution distribution = new Distribution(settings.program(), sandbox, store);
@@ -129,7 +134,7 @@ public final class RegistryProgram {
     }
 
     private static Logins.Teams teams(
-            RegistrySettings settings, Map<String, String> environment, HttpTransport cluster) {
+            RegistrySettings settings, Map<String, String> environment, HttpTransport cluster, String certificate) {
         HttpTransport anonymous = connection(environment, "");
         int status = anonymous.send(HttpRequest.get(Logins.WHOAMI)).join().status();
         if (status != 401) {
@@ -138,7 +143,9 @@ public final class RegistryProgram {
         }
         try {
             return new Logins.Teams(
-                    anonymous, shareKey(settings, cluster), settings.retention().shared());
+                    anonymous,
+                    shareKey(settings, cluster, certificate),
+                    settings.retention().shared());
         } catch (ClientException e) {
             throw new ConfigException(
                     List.of("security.teams: cannot store the key for the logins of tasks: " + e.getMessage()
@@ -152,8 +159,8 @@ public final class RegistryProgram {
                 Map.of("SLIPWAY_URL", environment.getOrDefault("SLIPWAY_URL", ""), "SLIPWAY_TOKEN", token.strip()));
     }
 
-    /** Tells the masters the addresses of this registry and the key for the logins of tasks. */
-    private static String shareKey(RegistrySettings settings, HttpTransport cluster) {
+    /** Tells the masters the addresses of this registry, its own certificate, and the key for tasks' logins. */
+    private static String shareKey(RegistrySettings settings, HttpTransport cluster, String certificate) {
         Secrets secrets = new SlipwayClient(cluster).secrets();
         String path = settings.app().substring(1) + "/" + RegistryKey.SECRET;
         Optional<String> stored = secrets.find(path);
@@ -162,6 +169,7 @@ public final class RegistryProgram {
         String value = Json.object()
                 .with("key", key)
                 .with("addresses", Json.texts(settings.addresses()))
+                .with("certificate", certificate.isEmpty() ? Json.MISSING : Json.of(certificate))
                 .toString();
         if (stored.isEmpty()) {
             secrets.create(path, value);
@@ -185,19 +193,27 @@ public final class RegistryProgram {
             if (chain.isEmpty()) {
                 throw new GeneralSecurityException("it has no certificate");
             }
-            char[] password = new char[0];
+            char[] password = OwnCertificate.PASSWORD.toCharArray();
             KeyStore keys = KeyStore.getInstance("PKCS12");
             keys.load(null, password);
             keys.setKeyEntry("registry", Pem.key(pem, chain.get(0)), password, chain.toArray(X509Certificate[]::new));
-            KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            managers.init(keys, password);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(managers.getKeyManagers(), null, null);
-            return new ServerTls(context, ServerTls.Clients.ANYBODY);
+            return tls(keys);
         } catch (GeneralSecurityException e) {
             throw new ConfigException(
                     List.of("the secret of security.certificate needs a certificate chain and its private key: "
                             + e.getMessage()));
+        }
+    }
+
+    static ServerTls tls(KeyStore keys) {
+        try {
+            KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            managers.init(keys, OwnCertificate.PASSWORD.toCharArray());
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(managers.getKeyManagers(), null, null);
+            return new ServerTls(context, ServerTls.Clients.ANYBODY);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot use the key of the certificate", e);
         }
     }
 }

@@ -22,6 +22,7 @@ record RegistrySettings(
         String program,
         List<String> addresses,
         boolean tls,
+        boolean ownCertificate,
         boolean users,
         boolean teams,
         Retention retention,
@@ -49,6 +50,7 @@ record RegistrySettings(
                 task.required("GATE_PROGRAM"),
                 addresses,
                 !task.text("GATE_CERTIFICATE", "").isEmpty(),
+                task.text("GATE_OWN_CERTIFICATE", "").equals("true"),
                 !task.text("GATE_USERS", "").isEmpty(),
                 task.text("GATE_TEAMS", "").equals("true"),
                 new Retention(

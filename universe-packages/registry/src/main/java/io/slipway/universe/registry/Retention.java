@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param shared the path of base images, which keep all tags: Dockerfiles name them, and the cluster does not see those
  */
 record Retention(int last, Duration age, Pattern tags, String shared) {
+
+    /** How the tags of previews begin. Each preview has a repository of its own, which must not keep images for ever. */
+    private static final String OF_PREVIEW = "slipway-preview-";
     /** Returns what can go; indexes before their children, so that an interruption leaves no index with a gap. */
     List<Manifest> expired(Repository repository, Needs needs, Instant now) {
         Collection<Manifest> all = repository.manifests().values();
@@ -29,7 +32,8 @@ record Retention(int last, Duration age, Pattern tags, String shared) {
 
         Set<String> roots = new HashSet<>(needs.in(repository));
         all.stream()
-                .filter(one -> !one.tags().isEmpty() && one.subject().isEmpty())
+                .filter(one -> one.tags().stream().anyMatch(tag -> !tag.startsWith(OF_PREVIEW))
+                        && one.subject().isEmpty())
                 .sorted(byAge.reversed())
                 .limit(base ? Long.MAX_VALUE : last)
                 .forEach(one -> roots.add(one.digest()));

@@ -13,6 +13,8 @@ import picocli.CommandLine.Command;
             WhoAmI.class,
             UserCommand.class,
             TokenCommand.class,
-            SsoCommand.class
+            SsoCommand.class,
+            AuthExchange.class,
+            AuthIdentity.class
         })
 public final class AuthCommand {}

@@ -179,10 +179,8 @@ public final class Enforcement {
     }
 
     private CompletableFuture<Void> assignUsers(Stream<PathId> paths) {
-        return CompletableFuture.allOf(paths.map(PathId.ROOT::childTowards)
-                .distinct()
-                .map(teams::assignUser)
-                .toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(
+                paths.map(teams.view()::party).distinct().map(teams::assignUser).toArray(CompletableFuture<?>[]::new));
     }
 
     CompletableFuture<Report> report() {

@@ -19,6 +19,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.Pools;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.Unauthorized;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,7 +65,8 @@ public final class LaunchPolicy implements LaunchGuard {
         if (judge.standing(path, origin) == Judge.Standing.FREE) {
             return Optional.empty();
         }
-        List<Wish> refused = judge.refused(new Workload(path, "task", origin, TaskWishes.of(tasks)));
+        List<Wish> wishes = TaskWishes.of(tasks);
+        List<Wish> refused = judge.refused(new Workload(path, "task", origin, wishes));
         if (!refused.isEmpty()) {
             throw new Unauthorized(Wish.refusal(path, refused));
         }
@@ -75,7 +77,7 @@ public final class LaunchPolicy implements LaunchGuard {
                         throw new Unauthorized(why);
                     }));
         }
-        UnixUser user = judge.teams().unixUser(path).orElseThrow(() -> withoutUser(path));
+        UnixUser user = user(judge, path, tasks, wishes);
         boolean balances = EDGE.equals(first.labels().get(Workload.PACKAGE_LABEL))
                 && (judge.standing(path, origin) == Judge.Standing.UNPRIVILEGED
                         || TeamsView.topLevel(path).equals(EDGE));
@@ -85,9 +87,24 @@ public final class LaunchPolicy implements LaunchGuard {
                 judge.policies().ruling(path, LOW_PORTS).orElse(balances)));
     }
 
+    /** Previews and builds of pull requests have a user of their own, and stricter rules. */
+    private UnixUser user(Judge judge, PathId path, List<TaskInfo> tasks, List<Wish> wishes) {
+        boolean apart = judge.teams().preview(path).isPresent()
+                || tasks.stream().flatMap(task -> ids(task).stream()).anyMatch(TaskOwner::isOfPullRequest);
+        if (apart) {
+            List<String> secrets =
+                    tasks.stream().flatMap(task -> task.secretPaths().stream()).toList();
+            new PreviewRules(judge).refusal(path, wishes, secrets).ifPresent(why -> {
+                throw new Unauthorized(why);
+            });
+        }
+        String party = apart ? TeamsView.previewsOf(TeamsView.topLevel(path)) : TeamsView.topLevel(path);
+        return Optional.ofNullable(judge.teams().users().get(party)).orElseThrow(() -> withoutUser(path, party));
+    }
+
     /** Requests assign the user before they store a workload, but a change of policies can overtake one. */
-    private Unauthorized withoutUser(PathId path) {
-        var unused = teams.assignUser(path);
+    private Unauthorized withoutUser(PathId path, String party) {
+        var unused = teams.assignUser(party);
         return Unauthorized.forNow(path + " has no Unix user yet; launch the task again");
     }
 

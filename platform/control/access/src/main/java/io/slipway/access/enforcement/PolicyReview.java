@@ -5,6 +5,7 @@ import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Owners;
 import io.slipway.access.permissions.Requester;
+import io.slipway.access.permissions.ResultReview;
 import io.slipway.access.policy.TaskWishes;
 import io.slipway.access.policy.Wish;
 import io.slipway.marathonapi.ApiError;
@@ -65,7 +66,9 @@ final class PolicyReview implements ChangeReview, CallerRights {
         this.names = names;
         this.disks = disks;
         this.limits = limits;
-        this.permissions = permissions;
+        this.permissions = requester.sender().preview() && permissions instanceof ResultReview review
+                ? review.leavingSecrets()
+                : permissions;
         this.requester = requester;
         this.judges = judges;
         this.onRefusal = onRefusal;
@@ -123,6 +126,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     private void checkAdmitted(Group before, Group after) {
         budget().check(before, after);
         checkNames(before, after);
+        checkPreviews(judges.get(), before, after, Workload::of);
         requirePrepared(judged(before, after, Workload::of));
     }
 
@@ -132,7 +136,30 @@ final class PolicyReview implements ChangeReview, CallerRights {
         checkQuota(before, after);
         budget().check(before, after);
         checkNames(before, after);
+        checkPreviews(withOwnPreview(), before, after, Workload::of);
         var unused = judged(before, after, Workload::of);
+    }
+
+    /** A run plans before it records its preview. */
+    private Judge withOwnPreview() {
+        Judge judge = judges.get();
+        return requester
+                .identity()
+                .previewPath()
+                .map(path -> new Judge(judge.policies(), judge.teams().withPreviews(Set.of(path))))
+                .orElse(judge);
+    }
+
+    /** These rules also hold while policies are not enforced. */
+    private void checkPreviews(Judge judge, Group before, Group after, Function<RunSpec, Workload> reader) {
+        Identity who = requester.identity();
+        if (who.preview() || !judge.teams().previews().isEmpty()) {
+            eachChange(before, after, (was, is) -> {
+                if (was == null || !was.hasSameConfigAs(is)) {
+                    new PreviewRules(judge).check(who, is, reader.apply(is).wishes());
+                }
+            });
+        }
     }
 
     @Override
@@ -142,6 +169,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
         if (judges.get().policies().enforces() && !requester.identity().mayOperate()) {
             names.checkJob(before, after);
         }
+        checkPreviews(judges.get(), before, after, Workload::ofJob);
         requirePrepared(judged(before, after, Workload::ofJob));
     }
 
@@ -232,6 +260,13 @@ final class PolicyReview implements ChangeReview, CallerRights {
     @Override
     public void checkCommand(Set<String> secrets) {
         permissions.checkCommand(secrets);
+        requester
+                .identity()
+                .previewPath()
+                .flatMap(path -> new PreviewRules(withOwnPreview()).refusal(path, List.of(), secrets))
+                .ifPresent(why -> {
+                    throw new ApiError(403, why);
+                });
     }
 
     @Override
@@ -277,6 +312,9 @@ final class PolicyReview implements ChangeReview, CallerRights {
 
     @Override
     public FrameworkInfo register(FrameworkInfo asked) {
+        if (requester.sender().preview()) {
+            throw new Unauthorized("this token is for a preview, which cannot have a framework; use a shared one");
+        }
         FrameworkInfo framework = FrameworkPaths.register(requester.identity(), asked);
         Judge judge = judges.get();
         Workload workload =

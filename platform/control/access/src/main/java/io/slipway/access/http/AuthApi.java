@@ -5,6 +5,7 @@ import io.slipway.access.audit.AuditApi;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.sso.SingleSignOn;
+import io.slipway.access.sso.TokenExchange;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.AuthError;
@@ -36,6 +37,8 @@ public final class AuthApi {
             .serves(SsoApi.ROUTES)
             .serves(TokensApi.ROUTES)
             .serves(UsersApi.ROUTES)
+            .serves(TrustsApi.ROUTES)
+            .serves(IdentityApi.ROUTES)
             .serves(AuditApi.ROUTES)
             .passes(Route.passed("", LoginApi.PATH, Need.OPEN, "other methods, which clients of DC/OS try")
                     .follower(Follower.HERE))
@@ -115,10 +118,12 @@ public final class AuthApi {
             Executor cryptoExecutor,
             Clock clock,
             HttpHandler auditApi,
-            SingleSignOn sso) {
+            SingleSignOn sso,
+            TokenExchange exchange) {
         Router router = open(cluster).onFailure(NotLeadingException.class, Bodies::notLeading);
         UsersApi users = new UsersApi(directory, sessions, passwords, cryptoExecutor);
         UsersApi.ROUTES.addTo(router, users);
+        TrustsApi.ROUTES.addTo(router, new TrustsApi(callers, directory, exchange, audit));
         SsoApi.ROUTES.addTo(router, new SsoApi(sso));
         SsoLoginApi.ROUTES.addTo(router, new SsoLoginApi(sso, tokenIssuer, clock, cluster.secure));
         LoginApi.ROUTES.addTo(router, new LoginApi(tokenIssuer, clock, cluster.secure));
@@ -152,6 +157,7 @@ public final class AuthApi {
                         () -> directory.accounts().cluster(),
                         cluster.authority)
                 .register(router);
+        IdentityApi.ROUTES.addTo(router, new IdentityApi(directory, tokens));
         COMPONENT.requirePermissions("", router);
         return router;
     }

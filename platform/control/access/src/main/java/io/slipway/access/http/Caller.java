@@ -14,7 +14,7 @@ sealed interface Caller {
      *
      * @param token the id of the token; empty for nodes and tasks
      * @param expires when the token expires
-     * @param api whether it is an API token
+     * @param api whether it is an API token, or one from a trust
      * @param cookie whether the token came from a cookie, which browsers send without being asked
      * @param present returns the current identity and permissions, or empty once the credentials are no longer valid.
      *     Reads memory only

@@ -2,7 +2,6 @@ package io.slipway.access.http;
 
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.tokens.Sessions;
-import io.slipway.access.users.User;
 import io.slipway.access.visibility.Sights;
 import io.slipway.http.BearerToken;
 import io.slipway.http.Headers;
@@ -131,12 +130,13 @@ public final class Callers {
         Optional<Sessions.Session> valid = sessions.of(text);
         valid.ifPresent(session -> onUse.accept(session.claims().id()));
         return valid.<Caller>map(session -> new Caller.Known(
-                        session.user().identity(),
+                        session.claims().identity(session.user()),
                         session.claims().id(),
                         session.claims().expires(),
-                        session.claims().isApiToken(),
+                        session.claims().isApiToken()
+                                || !session.claims().trust().isEmpty(),
                         cookie,
-                        () -> sessions.present(session.claims()).map(User::identity)))
+                        () -> sessions.present(session.claims()).map(session.claims()::identity)))
                 .orElseGet(() -> new Caller.Unknown(sessions.problem(text), sessions.doubt(text)));
     }
 }

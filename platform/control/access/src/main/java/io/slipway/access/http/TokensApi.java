@@ -235,7 +235,7 @@ final class TokensApi {
 
     /** Returns whether the account is the caller's own, or a CI account of a team that the caller owns. */
     private static boolean manages(Caller.Known caller, String uid) {
-        return uid.equals(caller.identity().name())
+        return (uid.equals(caller.identity().name()) && !caller.identity().preview())
                 || CiAccounts.teamOf(uid).filter(caller.identity()::mayManage).isPresent();
     }
 

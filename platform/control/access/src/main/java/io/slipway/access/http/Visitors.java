@@ -87,6 +87,7 @@ public record Visitors(Callers callers, boolean on, Metrics metrics, Supplier<Op
         if (shares.isPresent() && !(allowed && isInside(who, app))) {
             return homes(who, reads)
                             .map(TeamsView::topLevel)
+                            .map(name -> who.preview() ? TeamsView.previewsOf(name) : name)
                             .filter(name -> !name.equals(TeamsView.topLevel(app)))
                             .anyMatch(shares.get())
                     ? new Admitted(forService(request.headers(), forwardAuthorization), true)

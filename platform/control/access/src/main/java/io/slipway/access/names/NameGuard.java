@@ -71,6 +71,7 @@ public final class NameGuard {
                     had.stream().map(use -> use.name() + " " + use.text()).collect(Collectors.toSet());
             for (NameUse use : asked(change.after())) {
                 if (!kept.contains(use.name() + " " + use.text())) {
+                    checkPreviews(owners, change.id(), use);
                     List<NameConflict> conflicts = new ArrayList<>(owners.against(change.id(), use));
                     if (!conflicts.isEmpty() && holds(who, change.id(), use.name(), earlier)) {
                         conflicts.removeIf(conflict -> conflict.title() == NameConflict.Title.USE);
@@ -101,6 +102,24 @@ public final class NameGuard {
                 metrics.count("names.refused", "kind", Kind.VIP.word());
                 throw new ApiError(FORBIDDEN, why);
             });
+        }
+    }
+
+    /** Apps of one team that have the same name share its requests, and a preview must get none of another's. */
+    private void checkPreviews(NameOwners owners, PathId workload, NameUse use) {
+        Optional<PathId> preview = owners.teams().preview(workload);
+        for (NameIndex.Holder holder : owners.index().of(use.name())) {
+            if (holder.name().equals(use.name())
+                    && !owners.teams().preview(holder.id()).equals(preview)) {
+                metrics.count("names.refused", "kind", use.name().kind().word());
+                throw new ApiError(
+                        FORBIDDEN,
+                        use.name().inWords() + " of " + workload + " (" + use.field() + ") is in use"
+                                + (TeamsView.topLevel(holder.id()).equals(TeamsView.topLevel(workload))
+                                        ? " by " + holder.id()
+                                        : "")
+                                + ", and a preview shares no name; put the preview's variable into its names");
+            }
         }
     }
 

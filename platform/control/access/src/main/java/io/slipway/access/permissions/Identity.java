@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * @param name for the audit log: the id of a user, or the name of a node or task
  * @param kind the kind of caller
  * @param grants the roles of the caller; an owner also gets that of a developer
+ * @param preview whether it is a task of a preview or a pull request, or has a token for one preview
  */
-public record Identity(String name, Kind kind, List<Grant> grants) {
+public record Identity(String name, Kind kind, List<Grant> grants, boolean preview) {
     private static final String TASK = "task ";
 
     /** The kind of caller. */
@@ -35,6 +36,22 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
                         : Stream.of(grant))
                 .distinct()
                 .toList();
+    }
+
+    /** A caller outside previews. */
+    public Identity(String name, Kind kind, List<Grant> grants) {
+        this(name, kind, grants, false);
+    }
+
+    /** The same caller with the rights that it has at the path of one preview, and no others. */
+    public Identity inPreview(PathId path) {
+        Role role = mayChange(path) ? Role.DEVELOPER : Role.VIEWER;
+        return new Identity(name, kind, mayReadFiles(path) ? List.of(new Grant(role, path)) : List.of(), true);
+    }
+
+    /** The path that a caller of a preview is limited to. */
+    public Optional<PathId> previewPath() {
+        return grants.stream().filter(any -> preview).map(Grant::path).findFirst();
     }
 
     /**
@@ -67,7 +84,8 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
                                         ? grant
                                         : new Grant(
                                                 grant.path().isRoot() ? Role.OPERATOR : Role.DEVELOPER, grant.path()))
-                                .toList());
+                                .toList(),
+                        preview);
     }
 
     /** Whether the caller is a user or a service account. */
@@ -140,7 +158,7 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
             return mayChange(path);
         }
         PathId app = Owners.ofTask(name.substring(TASK.length()));
-        return !app.isRoot() && path.isWithin(app);
+        return !app.isRoot() && path.isWithin(app) && (!preview || mayReadFiles(app));
     }
 
     /** Whether the caller can read the files of the tasks of the app at {@code path}; the root stands for all files. */

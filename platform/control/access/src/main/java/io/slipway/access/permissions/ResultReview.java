@@ -31,12 +31,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param who returns the caller with the permissions at the time of the change; empty if the credentials are no longer
  *     valid
+ * @param checksSecrets false if another review decides about secrets
  */
-public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeReview {
+public record ResultReview(Supplier<Optional<Identity>> who, boolean checksSecrets) implements ChangeReview {
     private static final int FORBIDDEN = 403;
 
     /** The role that apps on public agents can use. */
     private static final String PUBLIC_ROLE = "slave_public";
+
+    /** One that checks everything. */
+    public ResultReview(Supplier<Optional<Identity>> who) {
+        this(who, true);
+    }
+
+    /** The same for a caller whose workloads may use secrets that it cannot read itself. */
+    public ResultReview leavingSecrets() {
+        return new ResultReview(who, false);
+    }
 
     @Override
     public void check(Group before, Group after) {
@@ -55,7 +66,7 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
     public void checkCommand(Set<String> secrets) {
         Identity present = present();
         for (String source : new TreeSet<>(secrets)) {
-            if (!present.mayUseSecret(Owners.ofSecret(source))) {
+            if (checksSecrets && !present.mayUseSecret(Owners.ofSecret(source))) {
                 throw new ApiError(
                         FORBIDDEN,
                         present.name() + " may not use the secret '" + source
@@ -76,7 +87,7 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
     }
 
     /** The check of one change by a developer. */
-    private static final class Comparison {
+    private final class Comparison {
         private final Identity who;
         private final Group before;
         private final Group after;
@@ -145,7 +156,7 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
         }
 
         private void secrets(@Nullable RunSpec was, RunSpec is) {
-            if (was != null && was.hasSameConfigAs(is)) {
+            if (!checksSecrets || (was != null && was.hasSameConfigAs(is))) {
                 return;
             }
             for (String source : is.secrets().values()) {

@@ -35,7 +35,8 @@ public final class Baseline {
         return Stream.of(words.split(" ")).map(word -> Permit.parse(prefix + word));
     }
 
-    static boolean allows(Permit wanted) {
+    /** Whether it needs no rule. */
+    public static boolean allows(Permit wanted) {
         return PERMITS.stream().anyMatch(permit -> permit.covers(wanted));
     }
 }

@@ -24,6 +24,7 @@ public record Permit(Power power, String value) {
                 value.toUpperCase(Locale.ROOT).replaceFirst("^(CAP_)+", "").replaceFirst("^ALL$", "");
             case HOST_PATH, HOST_PATH_RO, DEVICE -> value.isEmpty() ? "" : folder(value);
             case REGISTRY -> value.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
+            case PREVIEW_SECRET -> value.replaceAll("^/+(?=.)|(?<=.)/+$", "");
             default -> value;
         };
     }
@@ -112,6 +113,7 @@ public record Permit(Power power, String value) {
         }
         return switch (power) {
             case HOST_PATH, HOST_PATH_RO, DEVICE, REGISTRY -> value.equals("/") || other.startsWith(value + "/");
+            case PREVIEW_SECRET -> other.startsWith(value + "/") && !leavesFolder(other);
             case PARAMETER -> other.startsWith(value + ":");
             case VOLUME, NETWORK -> value.endsWith("*") && other.startsWith(value.substring(0, value.length() - 1));
             case PRIORITY, PROTECTED -> !other.isEmpty() && Integer.parseInt(other) <= Integer.parseInt(value);

@@ -30,7 +30,11 @@ public enum Power {
     @Since(level = 3, feature = "the power protected")
     PROTECTED("50", "to protect this percentage of its instances:"),
     @Since(level = 3, feature = "the power build-images")
-    BUILD_IMAGES("", "to build images, with further user ids");
+    BUILD_IMAGES("", "to build images, with further user ids"),
+    @Since(level = 4, feature = "the power preview-secret")
+    PREVIEW_SECRET("shop/shared/api-key", "to read in a preview the secret"),
+    @Since(level = 4, feature = "the power preview-powers")
+    PREVIEW_POWERS("", "a power of its team in a preview");
 
     private final String example;
     private final String wish;

@@ -21,6 +21,7 @@ public final class Teams {
     private final TeamsCore core = new TeamsCore();
     private final Shell<TeamsCore, TeamRecord, Void> shell;
     private volatile boolean leads;
+    private volatile Optional<PreviewPaths> previews = Optional.empty();
 
     private Teams(EventLoop loop, ReplicatedLog log) {
         this.shell = new Shell<>(loop, log, "teams", core, effect -> {}, new Leadership());
@@ -37,16 +38,26 @@ public final class Teams {
 
     /** The teams in this master's state. */
     public TeamsView view() {
-        return core.view();
+        return previews.map(known -> core.view().withPreviews(known.apart())).orElseGet(core::view);
+    }
+
+    /** Sets where previews come from. Their component starts later. */
+    public void follow(PreviewPaths paths) {
+        previews = Optional.of(paths);
     }
 
     /**
-     * Gives the top-level name of a path a Unix user, unless it has one. A team of that name keeps it.
+     * Gives the {@link TeamsView#party} of a path a Unix user, unless it has one. A team of that name keeps it.
      *
      * @return fails like {@link Shell#submit}
      */
     public CompletableFuture<UnixUser> assignUser(PathId path) {
-        return shell.submit((state, now) -> state.assignUser(TeamsView.topLevel(path)));
+        return assignUser(view().party(path));
+    }
+
+    /** The same by the name of the party. */
+    public CompletableFuture<UnixUser> assignUser(String party) {
+        return shell.submit((state, now) -> state.assignUser(party));
     }
 
     /** Stores a team, without the rest of its set-up. */
@@ -78,7 +89,7 @@ public final class Teams {
 
     /** Returns whether the {@link #view} is that of the whole log. Other components may lead a moment earlier. */
     public boolean isCurrent() {
-        return leads;
+        return leads && previews.map(PreviewPaths::isCurrent).orElse(true);
     }
 
     private final class Leadership implements Shell.LeadershipListener<TeamsCore> {

@@ -88,6 +88,9 @@ final class TeamsCore implements Core<TeamRecord> {
                     .toList();
             records.addAll(put(other.with(other.groups(), names)).records());
         }
+        if (view.users().containsKey(TeamsView.previewsOf(name))) {
+            records.add(new TeamRecord.Removed(TeamsView.previewsOf(name), Optional.empty()));
+        }
         records.add(new TeamRecord.Removed(name, at));
         return new Decision<>(records, List.of(), name);
     }

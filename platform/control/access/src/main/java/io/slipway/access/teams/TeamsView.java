@@ -7,20 +7,33 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * All teams at one moment. Immutable.
  *
  * @param teams by name
  * @param users by top-level name: those of teams, and of other paths whose tasks are confined
+ * @param previews the paths of the previews that are kept apart from their teams
  * @param removals by name, when a team was last removed; what is older does not belong to a later team of that name
  */
 public record TeamsView(
         PersistentMap<String, Team> teams,
         PersistentMap<String, UnixUser> users,
-        PersistentMap<String, Instant> removals) {
+        PersistentMap<String, Instant> removals,
+        Set<PathId> previews) {
+
+    private static final String PREVIEWS = ":previews";
     /** A cluster without teams. */
     public static final TeamsView EMPTY = new TeamsView(PersistentMap.of(), PersistentMap.of());
+
+    /** Without previews. */
+    public TeamsView(
+            PersistentMap<String, Team> teams,
+            PersistentMap<String, UnixUser> users,
+            PersistentMap<String, Instant> removals) {
+        this(teams, users, removals, Set.of());
+    }
 
     /** Of a cluster in which no team was removed. */
     public TeamsView(PersistentMap<String, Team> teams, PersistentMap<String, UnixUser> users) {
@@ -49,7 +62,37 @@ public record TeamsView(
 
     /** The user of the tasks at a path. Every team has one; other paths get one by {@link Teams#assignUser}. */
     public Optional<UnixUser> unixUser(PathId path) {
-        return Optional.ofNullable(users.get(topLevel(path)));
+        return Optional.ofNullable(users.get(party(path)));
+    }
+
+    /** The name of that user in {@link #users}, which is also the name of its tasks in the network. */
+    public String party(PathId path) {
+        return preview(path).isPresent() ? previewsOf(topLevel(path)) : topLevel(path);
+    }
+
+    /** The name that all previews and builds of pull requests of a top-level name share. */
+    public static String previewsOf(String topLevel) {
+        return topLevel + PREVIEWS;
+    }
+
+    /** The top-level name that a {@link #party} belongs to. */
+    public static String ownerOf(String party) {
+        return party.replace(PREVIEWS, "");
+    }
+
+    /** The preview at or above a path. */
+    public Optional<PathId> preview(PathId path) {
+        for (PathId at = path; !previews.isEmpty() && at.segments().size() > 1; at = at.parent()) {
+            if (previews.contains(at)) {
+                return Optional.of(at);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A copy with these previews. */
+    public TeamsView withPreviews(Set<PathId> paths) {
+        return new TeamsView(teams, users, removals, paths);
     }
 
     /** The roles of a user who is in these groups of the identity provider. */

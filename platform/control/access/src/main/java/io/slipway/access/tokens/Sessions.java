@@ -4,6 +4,7 @@ import io.slipway.access.permissions.Grant;
 import io.slipway.access.users.Accounts;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.SigningKey;
+import io.slipway.access.users.Trust;
 import io.slipway.access.users.User;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
@@ -73,6 +74,18 @@ public final class Sessions {
         Instant end = now.plus(life);
         Claims claims = new Claims(user.uid(), ids.hex(16), now, until.isBefore(end) ? until : end, user.stamp());
         return accounts.get().signing().map(key -> new Issued(tokens.sign(claims, key), claims));
+    }
+
+    /** Issues the token of a trust's account; empty while there is no signing key. */
+    public Optional<Issued> open(User user, Trust trust, String preview) {
+        Instant now = clock.now().truncatedTo(ChronoUnit.SECONDS);
+        Claims claims = new Claims(
+                user.uid(), ids.hex(16), now, now.plus(trust.life()), stamp(user, trust), trust.name(), preview);
+        return accounts.get().signing().map(key -> new Issued(tokens.sign(claims, key), claims));
+    }
+
+    private static String stamp(User user, Trust trust) {
+        return user.stamp() + trust.stamp();
     }
 
     /** The signed API token. It is only returned once, when it is created. */
@@ -147,6 +160,10 @@ public final class Sessions {
     private boolean isValid(Accounts known, User user, Claims claims) {
         if (known.isRevoked(claims.id()) || !known.confirmedUntil(user).isAfter(clock.now())) {
             return false;
+        }
+        if (!claims.trust().isEmpty()) {
+            Trust trust = known.trusts().get(claims.trust());
+            return trust != null && claims.stamp().equals(stamp(user, trust));
         }
         return claims.isApiToken()
                 ? known.token(claims.id())

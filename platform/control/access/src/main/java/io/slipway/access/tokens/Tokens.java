@@ -10,9 +10,13 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.access.users.AuthError;
+import io.slipway.access.users.IdentityKeys;
 import io.slipway.access.users.SigningKey;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.TaskIdentity;
 import io.slipway.runtime.pem.Pem;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -41,6 +45,8 @@ public final class Tokens {
     private static final int TEXT_MAX = 8 * 1024;
     private static final String UID = "uid";
     private static final String STAMP = "stamp";
+    private static final String TRUST = "trust";
+    private static final String PREVIEW = "preview";
 
     /**
      * The longest validity of a service account's own token. Clients of DC/OS use a minute to an hour, and their clocks
@@ -77,6 +83,27 @@ public final class Tokens {
         if (!claims.isApiToken()) {
             set.claim(STAMP, claims.stamp());
         }
+        if (!claims.trust().isEmpty()) {
+            set.claim(TRUST, claims.trust()).claim(PREVIEW, claims.preview());
+        }
+        return sign(set, key);
+    }
+
+    /** The ID token of a task, with the path of its app, pod or job as the subject. */
+    public String sign(TaskIdentity task, boolean inPreview, IdentityKeys identity, Instant now) {
+        return sign(
+                new JWTClaimsSet.Builder()
+                        .issuer(identity.issuer())
+                        .subject(task.path())
+                        .audience(task.audience())
+                        .claim("team", TeamsView.topLevel(PathId.absolute(task.path())))
+                        .claim(PREVIEW, String.valueOf(inPreview))
+                        .issueTime(Date.from(now))
+                        .expirationTime(Date.from(now.plusSeconds(task.seconds()))),
+                identity.keys().get(0));
+    }
+
+    private static String sign(JWTClaimsSet.Builder set, SigningKey key) {
         SignedJWT token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.RS256)
                         .keyID(key.id())
@@ -125,7 +152,13 @@ public final class Tokens {
         Instant expires = set.getExpirationTime().toInstant();
         return expires.isAfter(now)
                 ? Optional.of(new Claims(
-                        uid, set.getJWTID(), set.getIssueTime().toInstant(), expires, stamp == null ? "" : stamp))
+                        uid,
+                        set.getJWTID(),
+                        set.getIssueTime().toInstant(),
+                        expires,
+                        stamp == null ? "" : stamp,
+                        Objects.requireNonNullElse(set.getStringClaim(TRUST), ""),
+                        Objects.requireNonNullElse(set.getStringClaim(PREVIEW), "")))
                 : Optional.empty();
     }
 

@@ -3,11 +3,13 @@ package io.slipway.access.users;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ public final class Accounts {
     private final Map<String, ApiToken> tokens = new ConcurrentHashMap<>();
     private final Map<String, Instant> revoked = new ConcurrentHashMap<>();
     private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
+    private final Map<String, Trust> trusts = new ConcurrentSkipListMap<>();
+    private volatile Optional<IdentityKeys> identity = Optional.empty();
     private volatile String cluster = "";
     private volatile @Nullable SigningKey signing;
     private volatile @Nullable Provider provider;
@@ -35,6 +39,16 @@ public final class Accounts {
     /** Empty without single sign-on. */
     public Optional<Provider> provider() {
         return Optional.ofNullable(provider);
+    }
+
+    /** By name, sorted. */
+    public Map<String, Trust> trusts() {
+        return Collections.unmodifiableMap(trusts);
+    }
+
+    /** Empty until a master has led with format level 4. */
+    public Optional<IdentityKeys> identity() {
+        return identity;
     }
 
     /** The user that the provider knows by this id. */
@@ -103,6 +117,13 @@ public final class Accounts {
         } else if (record instanceof AuthRecord.UserRemoved removed) {
             users.remove(removed.uid());
             removeTokens(removed.uid());
+            trusts.values().removeIf(trust -> trust.account().equals(removed.uid()));
+        } else if (record instanceof AuthRecord.TrustSet set) {
+            trusts.put(set.trust().name(), set.trust());
+        } else if (record instanceof AuthRecord.TrustRemoved removed) {
+            trusts.remove(removed.name());
+        } else if (record instanceof AuthRecord.IdentitySet set) {
+            identity = Optional.of(set.identity());
         } else if (record instanceof AuthRecord.ProviderSet set) {
             provider = set.provider();
         } else if (record instanceof AuthRecord.ProviderRemoved) {
@@ -137,6 +158,8 @@ public final class Accounts {
         }
         provider().ifPresent(known -> records.add(new AuthRecord.ProviderSet(known)));
         users().forEach(user -> records.add(new AuthRecord.UserSet(user)));
+        trusts.values().forEach(trust -> records.add(new AuthRecord.TrustSet(trust)));
+        identity.ifPresent(known -> records.add(new AuthRecord.IdentitySet(known)));
         keys().stream()
                 .filter(key -> !key.signs())
                 .forEach(key -> records.add(new AuthRecord.KeyAdded(key, List.of())));

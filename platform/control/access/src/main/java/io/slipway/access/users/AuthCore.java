@@ -43,6 +43,9 @@ public final class AuthCore implements Core<AuthRecord> {
             .with("key", AuthRecord.KeyAdded.class)
             .with("provider", AuthRecord.ProviderSet.class)
             .with("provider-removed", AuthRecord.ProviderRemoved.class)
+            .with("trust", AuthRecord.TrustSet.class)
+            .with("trust-removed", AuthRecord.TrustRemoved.class)
+            .with("identity", AuthRecord.IdentitySet.class)
             .with("", Snapshot.class);
 
     private record Snapshot(List<ObjectNode> records) {}
@@ -259,6 +262,38 @@ public final class AuthCore implements Core<AuthRecord> {
             }
         }
         return done(key, new AuthRecord.KeyAdded(key, forget));
+    }
+
+    /** A trust that does not change keeps its stamp. @throws AuthError if it is not valid */
+    Decision<AuthRecord, Void, Trust> trust(Trust trust) {
+        trust.check();
+        if (!existing(trust.account()).isService()) {
+            throw AuthError.invalid(
+                    "'" + trust.account() + "' is a person; expected an account such as ci:shop:deploy");
+        }
+        Trust old = accounts.trusts().get(trust.name());
+        return old != null && old.equals(trust.withStamp(old.stamp()))
+                ? Decision.reply(old)
+                : done(trust, new AuthRecord.TrustSet(trust));
+    }
+
+    Decision<AuthRecord, Void, Boolean> distrust(String name) {
+        return accounts.trusts().containsKey(name)
+                ? done(true, new AuthRecord.TrustRemoved(name))
+                : Decision.reply(false);
+    }
+
+    /** @param key signs from now on; without one, the cluster has to have a key */
+    Decision<AuthRecord, Void, IdentityKeys> identify(Optional<String> issuer, Optional<SigningKey> key) {
+        List<SigningKey> keys = accounts.identity()
+                .map(old -> key.map(old::rotated).orElse(old).keys())
+                .or(() -> key.map(List::of))
+                .orElseThrow(() -> AuthError.invalid("there is no key for the tokens of tasks yet"));
+        IdentityKeys next = new IdentityKeys(
+                issuer.or(() -> accounts.identity().map(IdentityKeys::issuer))
+                        .orElseThrow(() -> AuthError.invalid("the tokens of tasks need an issuer")),
+                keys);
+        return done(next, new AuthRecord.IdentitySet(next));
     }
 
     private User existing(String uid) {

@@ -12,7 +12,7 @@ public sealed interface AuthRecord {
     /** A user was created or changed. */
     record UserSet(@JsonUnwrapped User user) implements AuthRecord {}
 
-    /** A user was deleted, with its API tokens. */
+    /** A user was deleted, with its API tokens and trusts. */
     record UserRemoved(String uid) implements AuthRecord {}
 
     /** Single sign-on was set up or changed. */
@@ -22,6 +22,18 @@ public sealed interface AuthRecord {
     /** Single sign-on was turned off. */
     @Since(level = 2, feature = "single sign-on")
     record ProviderRemoved() implements AuthRecord {}
+
+    /** A trust was created or changed. */
+    @Since(level = 4, feature = "trusting an issuer")
+    record TrustSet(Trust trust) implements AuthRecord {}
+
+    /** A trust was removed. */
+    @Since(level = 4, feature = "trusting an issuer")
+    record TrustRemoved(String name) implements AuthRecord {}
+
+    /** The keys for the tokens of tasks were created or changed. */
+    @Since(level = 4, feature = "the identity of tasks")
+    record IdentitySet(IdentityKeys identity) implements AuthRecord {}
 
     /** An API token was created or used. */
     record TokenIssued(@JsonUnwrapped ApiToken token) implements AuthRecord {}

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class Directory {
     private static final Logger LOG = LoggerFactory.getLogger(Directory.class);
     private static final Duration KEY_CHECK_PERIOD = Duration.ofHours(1);
+    private static final int LEVEL_OF_IDENTITY = 4;
 
     private final Shell<AuthCore, AuthRecord, Void> shell;
     private final AuthCore core = new AuthCore();
@@ -239,6 +242,45 @@ public final class Directory {
                         LOG.info("auth: tokens are signed with key {} from now on", key.id());
                     }
                 });
+    }
+
+    /** Creates or replaces a trust. Its stamp is ignored. */
+    public CompletableFuture<Trust> trust(Trust trust) {
+        Trust stamped = trust.withStamp(ids.hex(16));
+        return shell.submit((state, now) -> state.trust(stamped));
+    }
+
+    /** Removes a trust, and returns whether there was one. */
+    public CompletableFuture<Boolean> distrust(String name) {
+        return shell.submit((state, now) -> state.distrust(name));
+    }
+
+    /** Changes the issuer of the tokens of tasks, their key, or both. */
+    public CompletableFuture<IdentityKeys> identify(Optional<String> issuer, boolean rotate) {
+        String id = ids.hex(8);
+        Instant now = loop.clock().now();
+        return CompletableFuture.supplyAsync(
+                        () -> Optional.of(id).filter(any -> rotate).map(one -> keys.apply(one, now)), cryptoExecutor)
+                .thenCompose(key -> shell.submit((state, later) -> state.identify(issuer, key)));
+    }
+
+    /**
+     * Lets the leader create the key for the tokens of tasks as soon as the log can have it. It is never replaced by
+     * age, because others may have a copy of the public one.
+     *
+     * @param frontDoor the URL of this master, for the first issuer
+     */
+    public void provideIdentity(Supplier<String> frontDoor) {
+        AtomicBoolean busy = new AtomicBoolean();
+        EventLoop.Timer unused = loop.every(Duration.ofSeconds(1), () -> {
+            if (leads
+                    && accounts().identity().isEmpty()
+                    && shell.formatLevel() >= LEVEL_OF_IDENTITY
+                    && busy.compareAndSet(false, true)) {
+                var unusedKeys = identify(Optional.of(frontDoor.get() + IdentityKeys.PATH), true)
+                        .whenComplete((done, failure) -> busy.set(false));
+            }
+        });
     }
 
     private void replaceOldKey() {

@@ -7,10 +7,12 @@ import io.slipway.access.teams.TeamsView;
 import io.slipway.http.paths.PathSegments;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.TaskOwner;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -50,6 +52,12 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
     public Identity task(String id) {
         PolicyState state = policies.get();
         PathId path = Owners.ofTask(id);
+        Optional<PathId> preview = TaskOwner.isOfPullRequest(id)
+                ? Optional.of(NOWHERE)
+                : teams.get().preview(path);
+        if (preview.isPresent()) {
+            return Identity.task(id).inPreview(preview.get());
+        }
         boolean confined =
                 state.enforces() && (path.isRoot() || teams.get().unixUser(path).isPresent());
         return confined || state.hidesDefinitions()

@@ -2,12 +2,15 @@ package io.slipway.folders.ledger;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All folders. Each object belongs to at most one. Immutable. */
@@ -58,6 +61,14 @@ public record Ledger(Map<FolderId, Folder> folders) {
         return folders.values().stream().filter(folder -> folder.preview().isPresent());
     }
 
+    /** The paths of the previews that are apart from their teams. */
+    public Set<PathId> apart() {
+        return previews()
+                .filter(folder -> folder.preview().orElseThrow().apart())
+                .map(folder -> folder.id().group())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     /** Begins the removal of a preview. @throws ApiError if the folder is none */
     public FolderRecord end(FolderId id) {
         Folder folder = get(id);
@@ -67,7 +78,7 @@ public record Ledger(Map<FolderId, Folder> folders) {
                 id,
                 folder.applied(),
                 folder.unfinished(),
-                Optional.of(new Preview(old.expires(), old.cpus(), old.mem(), true)),
+                Optional.of(new Preview(old.expires(), old.cpus(), old.mem(), true, old.apart())),
                 List.of(),
                 List.of());
     }

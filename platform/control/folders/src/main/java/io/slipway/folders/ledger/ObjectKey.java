@@ -16,7 +16,7 @@ public record ObjectKey(String kind, String id) implements Comparable<ObjectKey>
     /** The path whose developers may change it; empty if its id does not tell. */
     public Optional<PathId> path() {
         return switch (kind) {
-            case "receiver" -> Optional.empty();
+            case "receiver", "trust" -> Optional.empty();
             case "account", "quota", "backups" -> Optional.of(PathId.ROOT);
             case "job" -> Optional.of(PathId.absolute(id.replace('.', '/')));
             default -> Optional.of(PathId.absolute(id));

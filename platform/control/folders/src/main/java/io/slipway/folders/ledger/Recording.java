@@ -11,8 +11,10 @@ import java.util.Optional;
  * Decides about one {@link FolderChange}.
  *
  * @param stamp of the request
+ * @param separates whether a new preview is apart from its team
  */
-public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp stamp, Contents contents) {
+public record Recording(
+        Ledger ledger, FolderId id, FolderChange change, Stamp stamp, Contents contents, boolean separates) {
     /** For all folders of one top-level path. */
     static final long BYTES_MAX = 16 << 20;
 
@@ -75,7 +77,8 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
             if (old.isEmpty()) {
                 checkNew(terms);
             }
-            return new Preview(stamp.time().plusSeconds(terms.seconds()), terms.cpus(), terms.mem(), false);
+            boolean apart = old.flatMap(Folder::preview).map(Preview::apart).orElse(separates);
+            return new Preview(stamp.time().plusSeconds(terms.seconds()), terms.cpus(), terms.mem(), false, apart);
         });
     }
 

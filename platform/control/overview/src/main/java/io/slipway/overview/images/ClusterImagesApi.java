@@ -47,6 +47,9 @@ import java.util.stream.Stream;
 public final class ClusterImagesApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/images";
 
+    /** Where agents ask for the {@link Registries}. */
+    public static final String FOR_NODES = PATH + "/trusted";
+
     private static final Routes<ClusterImagesApi> ROUTES = Routes.of(
             Route.of(
                             "listNeededImages",
@@ -68,6 +71,13 @@ public final class ClusterImagesApi implements HttpHandler {
                     .returns(200, RemovedTeams.class)
                     .by((api, request, path) ->
                             CompletableFuture.completedFuture(json(new RemovedTeams(api.removals.get())))),
+            Route.of("listRegistries", "GET", PATH + "/registries", Need.VIEW, "Lists the registries for all teams.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, Registries.class)
+                    .by((api, request, path) -> api.registries()),
+            Route.of("listTrustedRegistries", "GET", FOR_NODES, Need.NODE, "Tells nodes which registries to trust.")
+                    .returns(200, Registries.class)
+                    .by((api, request, path) -> api.registries()),
             Route.of(
                             "getRunningImages",
                             "GET",
@@ -85,6 +95,7 @@ public final class ClusterImagesApi implements HttpHandler {
     private final Supplier<CompletableFuture<MasterView>> master;
     private final Supplier<CompletableFuture<JobsState>> jobs;
     private final Supplier<Map<String, Instant>> removals;
+    private final RegistryLogins logins;
     private final Router router = ROUTES.router(this)
             .onFailure(NotLeadingException.class, RetryResponses::unavailable)
             .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
@@ -95,11 +106,16 @@ public final class ClusterImagesApi implements HttpHandler {
     /** The times by the names of the teams, which may exist again. */
     record RemovedTeams(Map<String, Instant> removed) {}
 
+    /** The registries of operators that have rights by team. */
+    public record Registries(List<RegistryLogins.ClusterRegistry> registries) {}
+
     public ClusterImagesApi(
             Scheduler scheduler,
             Supplier<CompletableFuture<MasterView>> master,
             Supplier<CompletableFuture<JobsState>> jobs,
-            Supplier<Map<String, Instant>> removals) {
+            Supplier<Map<String, Instant>> removals,
+            RegistryLogins logins) {
+        this.logins = logins;
         this.removals = removals;
         this.scheduler = scheduler;
         this.master = master;
@@ -113,6 +129,13 @@ public final class ClusterImagesApi implements HttpHandler {
 
     private static HttpResponse json(Object body) {
         return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
+    }
+
+    /** Agents delete the certificates that are not listed, so only a leader with all apps answers. */
+    private CompletionStage<HttpResponse> registries() {
+        return scheduler.groups().isEmpty()
+                ? CompletableFuture.failedFuture(new NotLeadingException("the scheduler has not taken over"))
+                : CompletableFuture.completedFuture(json(new Registries(logins.ofCluster())));
     }
 
     /** Tasks are read last: one that starts meanwhile is of a definition that has been read. */

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.catalogue.Label;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.PullLogin;
+import io.slipway.mesosapi.TaskIdentity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up secrets for agents, and adds the {@link PullLogin}s for the registries of the cluster. Thread-safe; does not
- * block.
+ * Looks up secrets for agents, and adds the {@link PullLogin}s for the registries of the cluster and the
+ * {@link TaskIdentity} of tasks. Thread-safe; does not block.
  */
 public final class RegistryLogins {
     private static final Label REGISTRY = Labels.named("SLIPWAY_REGISTRY");
@@ -30,12 +31,13 @@ public final class RegistryLogins {
     private final Predicate<PathId> ofOperators;
     private final Function<String, Optional<Instant>> removals;
     private volatile Supplier<Optional<Group>> apps = Optional::empty;
+    private volatile Function<TaskIdentity, Optional<String>> identities = any -> Optional.empty();
     private volatile Known known = new Known(null, List.of());
 
     /** The registries in a tree, sorted. */
     private record Known(@Nullable Group root, List<PathId> registries) {}
 
-    private record Shared(String key, List<String> addresses) {}
+    private record Shared(String key, List<String> addresses, Optional<String> certificate) {}
 
     /**
      * @param ofOperators whether only operators define an app. Any other can claim an address only for its own team
@@ -56,9 +58,33 @@ public final class RegistryLogins {
         apps = () -> Optional.of(root.get());
     }
 
-    /** Returns the value of a secret, or a Docker configuration for the path of a login. */
+    /** Sets what signs the ID tokens of tasks. */
+    public void signWith(Function<TaskIdentity, Optional<String>> signer) {
+        identities = signer;
+    }
+
+    /** Returns the value of a secret, a Docker configuration for the path of a login, or a new ID token. */
     public Optional<String> find(String path) {
-        return PullLogin.of(path).map(this::configuration).orElseGet(() -> secrets.apply(path));
+        return PullLogin.of(path)
+                .map(this::configuration)
+                .or(() -> TaskIdentity.of(path).map(identities))
+                .orElseGet(() -> secrets.apply(path));
+    }
+
+    /**
+     * A registry of operators.
+     *
+     * @param certificate the one that it has made itself (PEM)
+     */
+    public record ClusterRegistry(String app, List<String> addresses, Optional<String> certificate) {}
+
+    /** Those that all teams use. Only they may tell the nodes what to trust. */
+    public List<ClusterRegistry> ofCluster() {
+        return registries().stream()
+                .filter(ofOperators)
+                .flatMap(app -> shared(app).stream()
+                        .map(shared -> new ClusterRegistry(app.toString(), shared.addresses(), shared.certificate())))
+                .toList();
     }
 
     /** The registries with rights by team. */

@@ -94,6 +94,7 @@ final class WorkloadGaps {
                                 address(facts, spec),
                                 healthCheck(spec),
                                 plainLogin(spec),
+                                plainRegistry(facts, spec),
                                 login(facts, spec),
                                 confinement(facts, spec))
                         .flatMap(Optional::stream)
@@ -129,6 +130,17 @@ final class WorkloadGaps {
         String cause = "it has neither a floating address nor a load balancer in front, so its clients get errors while"
                 + " one of its hosts is patched or lost";
         return Optional.of(updating(facts, spec, "no-floating-address", cause, " --set floating.address=ADDRESS"));
+    }
+
+    private static Optional<Gap> plainRegistry(ClusterFacts facts, RunSpec spec) {
+        if (!packageOf(spec).equals("registry")
+                || !isSet(spec, "security.teams")
+                || isSet(spec, "security.certificate")
+                || isSet(spec, "security.own-certificate")) {
+            return Optional.empty();
+        }
+        String cause = "the tokens of its users cross the network in plain text";
+        return Optional.of(updating(facts, spec, "plain-registry", cause, " --set security.own-certificate=true"));
     }
 
     private static Optional<Gap> plainLogin(RunSpec spec) {

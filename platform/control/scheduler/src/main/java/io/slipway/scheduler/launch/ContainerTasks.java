@@ -15,6 +15,7 @@ import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskIdentity;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
 import io.slipway.scheduler.health.HealthChecks;
@@ -65,7 +66,7 @@ final class ContainerTasks {
                 program.value(),
                 program.arguments(),
                 program.user(),
-                secrets(container, spec.secrets()));
+                secrets(container, spec));
         this.files = TaskFiles.of(container.added().files(), spec.secrets());
         this.killPolicy = container.killGrace() == null ? null : new KillPolicy(container.killGrace());
         // It has the name of the whole definition: containers of many pods are called "web".
@@ -117,7 +118,8 @@ final class ContainerTasks {
     }
 
     /** The scheduler knows only the paths of secrets, not their values. */
-    private static CommandSecrets secrets(ContainerTemplate container, Map<String, String> sources) {
+    private static CommandSecrets secrets(ContainerTemplate container, RunSpec spec) {
+        Map<String, String> sources = spec.secrets();
         Map<String, EnvValue> all = new HashMap<>();
         container.program().environments().forEach(all::putAll);
         if (container.image() != null && container.image().pullSecret() != null) {
@@ -137,6 +139,11 @@ final class ContainerTasks {
                 files.put(Isolation.secretFile(mount.path()), sources.getOrDefault(secret.name(), secret.name()));
             }
         }
+        container
+                .added()
+                .identity()
+                .map(one -> new TaskIdentity(spec.id().toString(), one.audience(), one.seconds()))
+                .ifPresent(identity -> files.put(TaskIdentity.FILE, identity.secret()));
         return variables.isEmpty() && files.isEmpty() ? CommandSecrets.NONE : new CommandSecrets(variables, files);
     }
 

@@ -116,9 +116,12 @@ final class Explanations {
         }
         Optional<Placed> client = tasks.stream()
                 .filter(task -> task.tenant().isWithin(path(from)))
-                .findFirst();
+                .min(Comparator.comparing(task -> !plan.party(from)
+                        .map(Party::uid)
+                        .equals(Optional.of(task.tenant().uid()))));
         int sender = sender(from, client);
-        if (!sight.sees(path(from)) && !sight.sees(servers.get(0).tenant().path())) {
+        if (!sight.sees(path(from.split(":", 2)[0]))
+                && !sight.sees(servers.get(0).tenant().path())) {
             throw new ApiError(403, Sight.hidden("the way from " + from + " to " + to));
         }
         List<List<NetworkWay>> judged = servers.stream()

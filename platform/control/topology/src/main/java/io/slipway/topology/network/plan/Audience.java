@@ -24,9 +24,14 @@ public final class Audience {
                         .orElse(tenant.image() || !tenant.isOnHost() ? Party.OPERATOR : Party.NODE);
         this.id = own;
         this.closed = plan.party(own).map(Party::team).orElse(tenant.uid() > 0);
+        // The tasks of previews have another id than the team that shares their path.
+        int team = plan.party(own)
+                .flatMap(party -> plan.party(party.name().split(":", 2)[0]))
+                .map(Party::id)
+                .orElse(own);
         this.shares = plan.shares().stream()
                 .filter(share ->
-                        share.owner() == own && (share.path().lastIndexOf('/') == 0 || tenant.isWithin(share.path())))
+                        share.owner() == team && (share.path().lastIndexOf('/') == 0 || tenant.isWithin(share.path())))
                 .toList();
     }
 

@@ -1,0 +1,66 @@
+package io.slipway.cli.auth;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.client.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Logs in without a stored token. */
+@Command(
+        name = "exchange",
+        description = {
+            "Exchanges the ID token of a CI system or a task for a short-lived token, and prints that.",
+            "It reads SLIPWAY_ID_TOKEN, else the file in SLIPWAY_IDENTITY_FILE, else standard input."
+        },
+        footer = {
+            "%nExamples:",
+            "  export SLIPWAY_TOKEN=$(slipway auth exchange)",
+            "  slipway auth exchange --trust shop-main --preview /shop/pr-7 < id-token"
+        })
+final class AuthExchange extends ApiCommand {
+
+    @Option(names = "--trust", paramLabel = "NAME", description = "The trust to use, if several match.")
+    private @Nullable String trust;
+
+    @Option(names = "--preview", paramLabel = "PATH", description = "Limit the new token to this preview.")
+    private @Nullable String preview;
+
+    AuthExchange(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Json login = client().accounts()
+                .exchange(idToken().strip(), Optional.ofNullable(trust), Optional.ofNullable(preview));
+        if (json()) {
+            terminal().json(login);
+            return;
+        }
+        terminal()
+                .note("This token of " + login.get("uid").text("")
+                        + login.get("preview")
+                                .text()
+                                .map(path -> " for " + path)
+                                .orElse("") + " is valid until "
+                        + login.get("expires").text("") + ".");
+        terminal().line(login.get("token").text(""));
+    }
+
+    private String idToken() {
+        String given = context().environment().getOrDefault("SLIPWAY_ID_TOKEN", "");
+        String file = context().environment().getOrDefault("SLIPWAY_IDENTITY_FILE", "");
+        try {
+            return !given.isEmpty() ? given : file.isEmpty() ? context().line() : Files.readString(Path.of(file));
+        } catch (IOException e) {
+            throw new CommandException("cannot read " + file + ", which SLIPWAY_IDENTITY_FILE names: " + e);
+        }
+    }
+}
