@@ -173,6 +173,14 @@
                                     <targetPath>sample</targetPath>
                                 </resource>
                                 <resource>
+                                    <directory>${project.basedir}/../pipelines/delivery</directory>
+                                    <targetPath>delivery</targetPath>
+                                    <includes>
+                                        <include>library/**</include>
+                                        <include>store/**</include>
+                                    </includes>
+                                </resource>
+                                <resource>
                                     <!-- What `slipway demo ci` builds: a project with its Maven wrapper. -->
                                     <directory>${project.basedir}/../pipelines/delivery/sample</directory>
                                     <targetPath>ci-sample</targetPath>

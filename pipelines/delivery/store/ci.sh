@@ -6,9 +6,9 @@
 # Variables: SLIPWAY_URL, SLIPWAY_TOKEN, REGISTRY (host:port), and BASE for another base image.
 set -eu
 
-build() {
+build() { # name, and the beginning of the tag
   commit=$(git rev-parse HEAD)
-  tag=$REGISTRY/shop/web:$commit
+  tag=$REGISTRY/$1$commit
   printf %s "$SLIPWAY_TOKEN" | buildah login --username ci --password-stdin "$REGISTRY"
   buildah build --layers ${BASE:+--build-arg "BASE=$BASE"} --tag "$tag" .
   buildah push --digestfile digest "$tag"
@@ -24,7 +24,7 @@ apply() { # environment, options
 case ${1:-} in
   preview)
     number=${2:?the number of the pull request is missing}
-    build
+    build "shop/pr-$number/web:slipway-preview-" # the token of a preview can only push there
     apply "pr-$number" --preview
     ;;
   close)
@@ -33,7 +33,7 @@ case ${1:-} in
   release)
     shift
     [ $# -gt 0 ] || set -- --steps 10:2m,50:2m
-    build
+    build shop/web:
     apply staging
     image=$(slipway app image /shop/staging/web)
     apply production --strategy canary "$@"

@@ -10,6 +10,12 @@ class CommandLine implements Serializable {
     /** The exit code of a dry run that has found differences. */
     static final int DIFFERS = 6
 
+    private static final String NO_TLS = 'If buildah does not trust the registry, give that the option' +
+            ' security.own-certificate. For one without TLS, add tlsVerify: false to this step.'
+
+    private static final String OLD_BUILDAH = 'This Dockerfile has --link or a here-document. Buildah 1.39 and earlier' +
+            ' lack --link, which you can leave out, and 1.28 of Debian 12 also lacks here-documents.'
+
     /**
      * {@code slipway deploy}.
      *
@@ -20,7 +26,7 @@ class CommandLine implements Serializable {
     static String deploy(Map options) {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
                 'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'inputId', 'job',
-                'strict'])
+                'strict', 'credentials', 'forks'])
         require(options.file, "slipwayDeploy needs a file, such as file: 'app.json'")
         List words = ['slipway', 'deploy', '-f', options.file] + pairs('--var', options.vars)
         words += option('--var-file', options.varFile)
@@ -37,7 +43,7 @@ class CommandLine implements Serializable {
     static String apply(Map options) {
         check(options, ['folder', 'vars', 'varFile', 'prune', 'preview', 'dryRun', 'savePlan', 'plan', 'timeout',
                 'force', 'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash',
-                'inputId'])
+                'inputId', 'credentials', 'forks'])
         require(options.folder, "slipwayApply needs a folder, such as folder: 'deploy'")
         require(!(options.plan && options.approve), 'slipwayApply takes plan or approve, not both: after the first'
                 + ' approved release the plan is out of date. Ask with the step input before it applies the plan')
@@ -57,7 +63,7 @@ class CommandLine implements Serializable {
      * @param commit the default for the tag
      */
     static String buildImage(Map options, String commit) {
-        check(options, ['name', 'tag', 'context', 'dockerfile', 'buildArgs', 'tlsVerify'])
+        check(options, ['name', 'tag', 'context', 'dockerfile', 'buildArgs', 'tlsVerify', 'forks'])
         String name = options.name
         require(name && name ==~ '(localhost|[^/]*[.:][^/]*)/[^:@]+', 'slipwayBuildImage: the name is ' + name
                 + ", expected one with its registry and without a tag, such as name: '10.0.0.12:31500/shop/web'")
@@ -65,6 +71,7 @@ class CommandLine implements Serializable {
         List tls = flag('--tls-verify=false', options.tlsVerify == false)
         List login = ['buildah', 'login'] + tls + ['--username', 'ci', '--password-stdin', name.tokenize('/')[0]]
         List build = ['buildah', 'build'] + tls + ['--layers'] + option('--file', options.dockerfile)
+        String file = options.dockerfile ?: (options.context ?: '.') + '/Dockerfile'
         return [
             'set +x', // Jenkins would print the token
             ': "${SLIPWAY_TOKEN:?is the login for the registry; set it to the token of a CI account}"',
@@ -72,13 +79,39 @@ class CommandLine implements Serializable {
             'trap \'rm -rf "$work"\' EXIT',
             'trap \'exit 143\' TERM',
             'export REGISTRY_AUTH_FILE="$work/auth.json"',
-            'printf %s "$SLIPWAY_TOKEN" | ' + quoted(login) + ' >&2',
+            'printf %s "$SLIPWAY_TOKEN" | ' + quoted(login) + ' >&2 || { ' + say(NO_TLS) + '; exit 1; }',
             quoted(build + pairs('--build-arg', options.buildArgs)) + ' --iidfile "$work/id" '
-                    + quoted([options.context ?: '.']) + ' >&2',
+                    + quoted([options.context ?: '.']) + ' >&2 || {',
+            quoted(['grep', '-qsE', '^ *(RUN|COPY|ADD) (.* )?(--link|<<)', file]) + ' && ' + say(OLD_BUILDAH),
+            'exit 1; }',
             quoted(['buildah', 'push'] + tls) + ' --digestfile "$work/digest" "$(cat "$work/id")" '
                     + quoted(['docker://' + name + ':' + (options.tag ?: commit)]) + ' >&2',
             'cat "$work/digest"'
         ].join('\n')
+    }
+
+    private static String say(String text) {
+        return quoted(['echo', text]) + ' >&2'
+    }
+
+    /**
+     * The options with which a pull request builds an image. Its token can only push below the path of its preview, and
+     * the registry keeps such a tag only while it is new or in use.
+     */
+    static Map inPreview(Map options, String preview, String commit) {
+        List parts = (options.name ?: '').toString().tokenize('/')
+        if (!preview || parts.size() < 2) {
+            return options
+        }
+        String name = options.name.toString().startsWith(parts[0] + preview + '/') ? options.name
+                : parts[0] + preview + '/' + parts[-1]
+        return options + [name: name, tag: 'slipway-preview-' + (options.tag ?: commit)]
+    }
+
+    /** Whoever can fork a repository can open a pull request, so nothing of it runs unless somebody has said so. */
+    static void refuseFork(String step, Map options, fork, allowed) {
+        require(!fork || options.forks == true || allowed == 'true', step + ' refuses a pull request from the fork '
+                + fork + ". Declare the repository with 'forks: true', which gives it only the rights of a preview")
     }
 
     /** {@code slipway app image}. */

@@ -10,7 +10,7 @@ class Releases implements Serializable {
 
     /**
      * @param steps the script of the step
-     * @param options of the call; it reads agent, stash, approve and inputId
+     * @param options of the call; it reads agent, stash, approve, inputId, credentials and forks
      */
     Releases(steps, String step, Map options) {
         this.steps = steps
@@ -20,6 +20,7 @@ class Releases implements Serializable {
 
     /** Runs a command where the files are. Returns its code, and the release if that waits for this call's question. */
     Map start(String title, String command) {
+        CommandLine.refuseFork(step, options, steps.env.CHANGE_FORK, steps.env.SLIPWAY_FORKS)
         boolean hasWorkspace = steps.env.NODE_NAME != null
         return onNode {
             if (options.stash) {
@@ -68,9 +69,9 @@ class Releases implements Serializable {
     /** The build's own node may be what has failed, so another one is tried too. */
     void abort(String release) {
         String command = CommandLine.release('abort', release)
-        Integer code = steps.env.NODE_NAME ? attempt(1) { status(command) } : null
+        Integer code = steps.env.NODE_NAME ? attempt(1) { loggedIn { status(command) } } : null
         if (code == null) {
-            code = attempt(10) { steps.node(label()) { status(command) } }
+            code = attempt(10) { steps.node(label()) { loggedIn { status(command) } } }
         }
         if (code != 0) {
             steps.echo('Release ' + release + ' was not aborted. Unless it has ended, its new version still gets'
@@ -93,7 +94,15 @@ class Releases implements Serializable {
     }
 
     def onNode(Closure body) {
-        return steps.env.NODE_NAME ? body() : steps.node(label()) { body() }
+        return steps.env.NODE_NAME ? loggedIn(body) : steps.node(label()) { loggedIn(body) }
+    }
+
+    /** A token from before a question may have expired, so each command gets a new one. */
+    def loggedIn(Closure body) {
+        if (!options.credentials) {
+            return body()
+        }
+        return steps.withCredentials([steps.string(credentialsId: options.credentials, variable: 'SLIPWAY_TOKEN')]) { body() }
     }
 
     String label() {

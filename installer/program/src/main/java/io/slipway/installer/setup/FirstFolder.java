@@ -140,7 +140,7 @@ public record FirstFolder(
                 folder: {name: cluster}
 
                 teams:
-                  %s: {hosts: [%s]}
+                  %s: {hosts: [%s], accounts: {deploy: developer}}
 
                 packages:
                   /edge:

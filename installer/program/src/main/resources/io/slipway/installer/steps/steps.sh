@@ -98,7 +98,8 @@ look_release() { # FOLDER
 # An archive has the modes of the machine that packed it, but masters and tasks run as other users. Whatever else was in
 # the packed folder, such as a key, keeps its mode.
 open_release() { # FOLDER
-  for name in bin lib jre repository universe packages sample ci-sample schemas commit release format-level LICENSE; do
+  for name in bin lib jre repository universe packages sample ci-sample delivery schemas commit release \
+    format-level LICENSE; do
     [ ! -e "$1/$name" ] || [ -h "$1/$name" ] || chmod -R u+rwX,go=rX "$1/$name" || return 1
   done
 }

@@ -140,9 +140,10 @@ public record Export(
     }
 
     private Map<String, Json> objects(Kinds kinds, ObjectType type) {
-        if (!source.path().equals("/")
-                && List.of(ObjectType.ACCOUNT, ObjectType.QUOTA, ObjectType.BACKUPS)
-                        .contains(type)) {
+        if (type == ObjectType.REPOSITORY
+                || (!source.path().equals("/")
+                        && List.of(ObjectType.ACCOUNT, ObjectType.QUOTA, ObjectType.BACKUPS)
+                                .contains(type))) {
             return new TreeMap<>();
         }
         ObjectKind kind = kinds.of(type);

@@ -51,7 +51,8 @@ public record FolderRun(Releaser releaser, Choices chosen) {
         if (lacksPrune || (chosen.saved.isPresent() && !isDryRun())) {
             throw DeployException.invalid(lacksPrune ? "--wipe needs --prune." : "--save-plan needs --dry-run.");
         }
-        Source source = source(folder);
+        Source written = source(folder);
+        Source source = Repositories.expand(written);
         releaser.warnings().drop(source::resolves);
         releaser.terms().forFolder();
         Cluster cluster = new Cluster(releaser, source, chosen.rights.prune());
@@ -66,6 +67,8 @@ public record FolderRun(Releaser releaser, Choices chosen) {
             if (!isDryRun()) {
                 confirm(plan);
                 apply(new Applier(releaser.caller(), cluster, kinds, records), plan, volumes);
+                new RepositoryReport(releaser.client(), releaser.url(), releaser.caller()::note, cluster::warn)
+                        .print(written);
             }
         } finally {
             cluster.warnings().forEach(releaser.caller()::warn);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,10 @@ record PoolSettings(
                 Path.of(environment.text("JENKINS_DATA", "data")),
                 environment.text("JENKINS_ROLE", task.role("jenkins")),
                 controllers,
-                templates);
+                environment.text("JENKINS_PULL_REQUESTS", "").equals("true")
+                        ? Stream.concat(templates.stream(), templates.stream().map(Template::forPullRequests))
+                                .toList()
+                        : templates);
     }
 
     private static List<ControllerSettings> controllers(Environment environment, Problems problems) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,12 +76,22 @@ public final class ControllerPrepare {
                 credentials.checkForJenkins(settings.service());
             }
             JenkinsHome jenkins = new JenkinsHome(settings, home, launch);
-            Plugins folder = new Plugins(home.resolve("plugins"), settings.pluginSource(), war.version(), progress);
+            Plugins folder = new Plugins(
+                    home.resolve("plugins"),
+                    settings.pluginSource(),
+                    war.version(),
+                    PinnedPlugins.checksums(),
+                    progress);
             String missing = PinnedPlugins.install(settings, home, !known, folder);
             if (!missing.isEmpty()) {
                 progress.println(missing);
             }
-            List<String> plugins = folder.install(settings.plugins());
+            List<String> plugins = folder.install(Stream.concat(
+                            settings.plugins().stream(),
+                            settings.repositories().isEmpty()
+                                    ? Stream.empty()
+                                    : PinnedPlugins.forRepositories().stream())
+                    .toList());
             if (settings.agentPort() != 0) {
                 // needed by agents that connect by TCP; new homes do not have it by default
                 folder.installFromWar(war.file(), "instance-identity");

@@ -26,6 +26,8 @@ import java.util.Map;
  * @param backup the folder for backups ({@code JENKINS_BACKUP}); empty for no backups
  * @param backupName how the names of its backups begin
  * @param restore a backup for a new home ({@code JENKINS_RESTORE}); empty for none
+ * @param repositories that get jobs ({@code JENKINS_REPOSITORIES})
+ * @param trust by which their builds get tokens ({@code JENKINS_TRUST})
  */
 record ControllerSettings(
         String service,
@@ -45,7 +47,9 @@ record ControllerSettings(
         String sha256,
         String backup,
         String backupName,
-        String restore) {
+        String restore,
+        List<Repository> repositories,
+        String trust) {
 
     /** Copies the lists. */
     ControllerSettings {
@@ -75,7 +79,11 @@ record ControllerSettings(
                 task.text("JENKINS_WAR_SHA256", ""),
                 task.text("JENKINS_BACKUP", ""),
                 HomeBackup.ownName(environment, task.text("JENKINS_SERVICE", "")),
-                task.text("JENKINS_RESTORE", ""));
+                task.text("JENKINS_RESTORE", ""),
+                words(task.text("JENKINS_REPOSITORIES", "")).stream()
+                        .map(Repository::parse)
+                        .toList(),
+                task.text("JENKINS_TRUST", ""));
         task.throwIfAny();
         return settings;
     }

@@ -1,5 +1,6 @@
 package io.slipway.universe.controller;
 
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
@@ -42,6 +43,7 @@ final class Plugins {
     private final Path folder;
     private final String source;
     private final String core;
+    private final Map<String, String> checksums;
     private final PrintStream progress;
 
     /**
@@ -51,8 +53,10 @@ final class Plugins {
      * @param source a folder with {@code name.hpi} or {@code name-version.hpi}, or a URL with
      *     {@code name/version/name.hpi} below it
      * @param core the version of Jenkins; empty if unknown
+     * @param checksums of downloads, by {@code name:version}
      */
-    Plugins(Path folder, String source, String core, PrintStream progress) {
+    Plugins(Path folder, String source, String core, Map<String, String> checksums, PrintStream progress) {
+        this.checksums = checksums;
         this.folder = folder;
         this.source = source;
         this.core = core;
@@ -190,6 +194,11 @@ final class Plugins {
             download(
                     URI.create(source.replaceFirst("/+$", "") + "/" + name + "/" + version + "/" + name + ".hpi"),
                     partial);
+            String expected = checksums.get(name + ":" + version);
+            if (expected != null && !expected.equals(Sha256.of(partial))) {
+                throw new ControllerException(source + " returned " + name + ":" + version + " with the SHA-256 "
+                        + Sha256.of(partial) + ", expected " + expected + "; check the option plugins.source");
+            }
         } else {
             Files.copy(local(name, version), partial, StandardCopyOption.REPLACE_EXISTING);
         }

@@ -300,7 +300,8 @@ class ControllerPrepareTest {
 
         frontDoor.absentPlugin = "";
         assertThat(prepare()).isZero();
-        assertThat(new Plugins(plugins, "", "", System.err).missing(List.of("script-security:1436.1438", "git:99.0")))
+        assertThat(new Plugins(plugins, "", "", Map.of(), System.err)
+                        .missing(List.of("script-security:1436.1438", "git:99.0")))
                 .isEmpty();
         assertThat(plugins.toFile().list()).hasSize(2);
 

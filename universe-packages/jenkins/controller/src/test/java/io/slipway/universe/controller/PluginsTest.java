@@ -12,7 +12,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
@@ -47,9 +49,15 @@ class PluginsTest {
         return source;
     }
 
+    private final Map<String, String> checksums = new HashMap<>();
+
     private Plugins plugins(String source) {
         return new Plugins(
-                folder.resolve("plugins"), source, "2.479.1", new PrintStream(OutputStream.nullOutputStream()));
+                folder.resolve("plugins"),
+                source,
+                "2.479.1",
+                checksums,
+                new PrintStream(OutputStream.nullOutputStream()));
     }
 
     @Test

@@ -44,6 +44,7 @@ public abstract class ObjectKind {
                 new TeamKind(cluster),
                 new QuotaKind(cluster),
                 new PolicyKind(cluster),
+                new TrustKind(cluster),
                 new VolumeKind(cluster),
                 new ReceiverKind(cluster),
                 new BackupKind(cluster),

@@ -12,6 +12,9 @@ public enum ObjectType {
     TEAM("teams"),
     QUOTA("quotas"),
     POLICY("policies"),
+    TRUST("trusts"),
+    /** It stands for objects of other types, and is never recorded itself. */
+    REPOSITORY("repositories"),
     SECRET("secrets"),
     VOLUME("volumes"),
     RECEIVER("receivers"),
@@ -69,7 +72,7 @@ public enum ObjectType {
     /** An id as the cluster writes it. */
     String id(String written) {
         return switch (this) {
-            case ACCOUNT, QUOTA, RECEIVER, BACKUPS -> written;
+            case ACCOUNT, QUOTA, TRUST, RECEIVER, BACKUPS -> written;
             case TEAM, SECRET -> written.replaceFirst("^/", "");
             default -> written.startsWith("/") ? written : "/" + written;
         };

@@ -93,8 +93,10 @@ final class BuildMatcher {
             reasons.put(item.id(), "its controller does not report its label yet");
             return;
         }
-        List<Template> suitable =
-                templates.stream().filter(template -> template.matches(label)).toList();
+        boolean apart = item.isPullRequest() && templates.stream().anyMatch(Template::isForPullRequests);
+        List<Template> suitable = templates.stream()
+                .filter(template -> template.isForPullRequests() == apart && template.matches(label))
+                .toList();
         if (suitable.isEmpty()) {
             reasons.put(
                     item.id(),

@@ -14,4 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param why the controller's own message
  * @param needsNode whether it only waits for a node, now or in a few seconds
  */
-public record QueueItem(long id, String job, @Nullable String label, Instant since, String why, boolean needsNode) {}
+public record QueueItem(long id, String job, @Nullable String label, Instant since, String why, boolean needsNode) {
+
+    /** By the name that multibranch jobs give those. The controller keeps them from other agents by the same rule. */
+    boolean isPullRequest() {
+        return job.matches(".*/PR-[^/]*");
+    }
+}

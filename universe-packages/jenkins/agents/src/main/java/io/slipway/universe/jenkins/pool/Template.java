@@ -45,6 +45,8 @@ public record Template(
         boolean exclusive,
         Sharing sharing) {
 
+    private static final String FOR_PULL_REQUESTS = "--pr";
+
     /**
      * The resources of one agent.
      *
@@ -209,6 +211,20 @@ public record Template(
                 executors,
                 exclusive,
                 sharing);
+    }
+
+    /** Whether it is a {@link #forPullRequests} copy. */
+    boolean isForPullRequests() {
+        return name.endsWith(FOR_PULL_REQUESTS);
+    }
+
+    /**
+     * Returns a copy for code that nobody has reviewed. It has its own caches, and each agent runs one build. The
+     * masters know its tasks by its name, and give them the user of the team's previews.
+     */
+    public Template forPullRequests() {
+        return new Template(
+                name + FOR_PULL_REQUESTS, labels, size, setup, 0, maximum, idle, true, weight, 1, exclusive, sharing);
     }
 
     /** Returns a copy with other limits. */

@@ -1,0 +1,40 @@
+// Slipway replaces this file at each start. Offers the shared library 'slipway', unless Jenkins has one of that name.
+import hudson.ExtensionList
+import hudson.FilePath
+import hudson.model.Job
+import hudson.model.Run
+import hudson.model.TaskListener
+import org.jenkinsci.plugins.scriptsecurity.scripts.ScriptApproval
+import org.jenkinsci.plugins.workflow.libs.LibraryConfiguration
+import org.jenkinsci.plugins.workflow.libs.LibraryResolver
+import org.jenkinsci.plugins.workflow.libs.LibraryRetriever
+
+ExtensionList.lookup(LibraryResolver).add(new BundledLibrary())
+// The library explains wrong options with it.
+ScriptApproval.get().approveSignature('new java.lang.IllegalArgumentException java.lang.String')
+
+/** It runs in the sandbox, because any Jenkinsfile can call it with any objects. */
+class BundledLibrary extends LibraryResolver {
+    boolean isTrusted() { false }
+
+    Collection<LibraryConfiguration> forJob(Job<?, ?> job, Map<String, String> versions) {
+        def library = new LibraryConfiguration('slipway', new BundledFiles())
+        library.defaultVersion = 'cluster'
+        library.allowVersionOverride = false
+        library.includeInChangesets = false
+        def elsewhere = ExtensionList.lookup(LibraryResolver).any {
+            !it.is(this) && it.forJob(job, versions).any { other -> other.name == 'slipway' }
+        }
+        return elsewhere ? [] : [library]
+    }
+}
+
+class BundledFiles extends LibraryRetriever {
+    void retrieve(String name, String version, boolean changelog, FilePath target, Run<?, ?> run, TaskListener log) {
+        retrieve(name, version, target, run, log)
+    }
+
+    void retrieve(String name, String version, FilePath target, Run<?, ?> run, TaskListener log) {
+        new FilePath(new File(System.getProperty('slipway.launch'), 'library')).copyRecursiveTo(target)
+    }
+}
