@@ -122,8 +122,9 @@ class InstallDeliveryTest {
 
     private void applyTheAdminsFolder() {
         Commands.run("cp", "-r", Checkout.path("pipelines/delivery/store").toString(), desk.toString());
-        atDesk(
-                "cp -r store/cluster . && sed -i 's/package: jenkins$/package: hudson/; s/websocket/tcp/' cluster/jenkins.yaml");
+        // Hudson has no multibranch jobs, so this is the set-up of 0.3.0, which has to keep working.
+        atDesk("cp -r " + Checkout.path("installer/checks/src/test/resources/delivery-0.3.0") + " cluster");
+        atDesk("sed -i 's/package: jenkins$/package: hudson/; s/websocket/tcp/' cluster/jenkins.yaml");
         atDesk("slipway apply cluster --var registry=" + hosts.get(1).address());
         assertThat(hosts.get(1).root("ss -ltnH 'sport = :5000'"))
                 .as("the service of Debian's package")
@@ -167,6 +168,9 @@ class InstallDeliveryTest {
         assertThat(visit(PRODUCTION)).isEqualTo("Welcome, visitor 2");
         assertThat(atDesk("slipway preview list")).contains("/shop/pr-" + number);
         assertThat(leftovers(number)).contains("/web", "/db/users/store");
+        assertThat(admin.attempt("slipway network check /shop/pr-" + number + "/web /shop/production/db")
+                        .said())
+                .contains("has not shared the port with shop:previews");
         Commands.Outcome beyondItsShare =
                 admin.attempt("SLIPWAY_TOKEN=$(slipway secret get shop/deploy-token) slipway app scale /shop/pr-"
                         + number + "/web 9");

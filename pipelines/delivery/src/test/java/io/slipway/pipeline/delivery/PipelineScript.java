@@ -133,9 +133,50 @@ public abstract class PipelineScript extends Script {
     }
 
     /** Checks a repository out into the workspace. */
-    public void checkout(String repository) {
+    public Map<String, String> checkout(String repository) {
         build().requireWorkspace();
         echo("checkout " + repository);
+        return Map.of("GIT_COMMIT", "c0ffee");
+    }
+
+    /** A stage of a scripted pipeline. */
+    public void stage(String name, Closure<?> body) {
+        body.call();
+    }
+
+    /** Sets properties of the job. */
+    public void properties(List<String> all) {
+        echo("properties " + all);
+    }
+
+    /** A property of the job. */
+    public String disableConcurrentBuilds() {
+        return "one build at a time";
+    }
+
+    /** Runs the body with these variables, each as {@code NAME=VALUE}. */
+    public Object withEnv(List<? extends CharSequence> variables, Closure<?> body) {
+        Map<String, Object> before = new HashMap<>(build().environment());
+        variables.stream()
+                .map(one -> one.toString().split("=", 2))
+                .forEach(pair -> build().environment().put(pair[0], pair[1]));
+        try {
+            return body.call();
+        } finally {
+            build().environment().clear();
+            build().environment().putAll(before);
+        }
+    }
+
+    /** A binding of a secret text. */
+    public String string(Map<String, String> binding) {
+        return binding.get("variable") + "=" + credentials(binding.get("credentialsId"));
+    }
+
+    /** Runs the body with these bindings. */
+    public Object withCredentials(List<String> bindings, Closure<?> body) {
+        echo("new credentials");
+        return withEnv(bindings, body);
     }
 
     /** The build's repository, as {@code scm}. */

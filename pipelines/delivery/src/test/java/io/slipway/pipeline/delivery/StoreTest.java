@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the store's Jenkinsfile and its steps in a real shell, as Jenkins starts it, with models of the programs. */
+/** Runs the store's Jenkinsfile and that of 0.3.0 in a real shell, with models of the programs. */
 class StoreTest {
     /** A program fails with CODE if its arguments contain FAILING. */
     private static final String PROGRAMS = """
@@ -80,8 +81,61 @@ class StoreTest {
 
     private List<String> pipeline(Map<String, Object> more) throws IOException {
         variables.putAll(more);
-        run(Path.of("store/Jenkinsfile"));
+        run(Path.of("src/test/resources/Jenkinsfile-0.3.0"));
         return calls("slipway");
+    }
+
+    private String declared(Map<String, Object> more) {
+        variables.putAll(more);
+        variables.put("SLIPWAY_REPOSITORY", "/shop/store");
+        return run(Path.of("store/Jenkinsfile"));
+    }
+
+    @Test
+    void theStandardPipelineReleasesOneDigestWithANewTokenForEachCommand() throws IOException {
+        assertThat(declared(Map.of())).isEqualTo("null");
+
+        String apply = "slipway apply deploy --var env=%s --var image=r:1/shop/store@sha256:built --prune";
+        assertThat(calls("slipway"))
+                .containsExactly(
+                        apply.formatted("staging"),
+                        apply.formatted("production") + " --strategy canary --steps 10:2m,50:2m --until-hold --json");
+        assertThat(build.log()).filteredOn("new credentials"::equals).hasSize(3);
+        assertThat(build.log())
+                .as("production takes another agent")
+                .filteredOn("checkout scm"::equals)
+                .hasSize(2);
+    }
+
+    @Test
+    void aPullRequestPushesBelowItsPreview() throws IOException {
+        declared(Map.of("SLIPWAY_PREVIEW", "/shop/pr-7", "CHANGE_FORK", "eve", "SLIPWAY_FORKS", "true"));
+
+        assertThat(calls("buildah push"))
+                .singleElement()
+                .asString()
+                .endsWith("r:1/shop/pr-7/store:slipway-preview-c0ffee");
+        assertThat(calls("slipway"))
+                .containsExactly("slipway apply deploy --var env=pr-7 --var image=r:1/shop/pr-7/store@sha256:built"
+                        + " --prune --preview");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slipwayApply folder: 'd'", "slipwayDeploy file: 'f'", "slipwayBuildImage name: 'r:1/a'"})
+    void aForkIsRefusedUnlessSomebodyHasAllowedIt(String call) {
+        variables.put("CHANGE_FORK", "eve");
+
+        assertThatThrownBy(() -> step(call)).hasStackTraceContaining("refuses a pull request from the fork eve");
+        assertThat(workspace.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void aFailedBuildNamesWhatAnOldBuildahLacks() throws IOException {
+        variables.putAll(Map.of("SLIPWAY_TOKEN", "t", "FAILING", "buildah build"));
+        Files.writeString(workspace.resolve("Dockerfile"), "COPY --link a b\n");
+
+        assertThat(step("slipwayBuildImage name: 'r:1/a'")).contains("exit code");
+        assertThat(workspace.resolve("log")).content().contains("lack --link");
     }
 
     @Test

@@ -41,6 +41,24 @@ class KeycloakSystemTest {
                     "a check by a refresh token",
                     () -> cluster.get("/metrics/prometheus").body().contains("outcome=\"confirmed\""));
             assertThat(admin.run(set + "--parameter prompt=")).doesNotContain("prompt", "problem");
+            aBuildLogsInWithItsToken(admin, keycloak.issuer());
         }
+    }
+
+    private static void aBuildLogsInWithItsToken(TypedCommands admin, String issuer) {
+        admin.run("""
+                mkdir ci && cat >ci/folder.yaml <<END
+                folder: {name: ci}
+                teams: {shop: {accounts: {deploy: developer}}}
+                trusts: {ann: {account: "ci:shop:deploy", issuer: "%s", claims: {preferred_username: ann}}}
+                END
+                slipway apply ci
+                """.formatted(issuer));
+        String exchange = "curl -s --noproxy '*' -u slipway:the-secret " + issuer + "/protocol/openid-connect/token"
+                + " -d 'grant_type=password&scope=openid&password=password&username=%s'"
+                + " | sed 's/.*\"id_token\":\"//; s/\".*//' | slipway auth exchange";
+        assertThat(admin.run("SLIPWAY_TOKEN=$(" + exchange.formatted("ann") + ") slipway auth whoami"))
+                .contains("ci:shop:deploy at");
+        assertThat(admin.run(1, exchange.formatted("bob"))).contains("preferred_username is [bob]");
     }
 }

@@ -15,6 +15,11 @@ public final class Minio implements AutoCloseable {
 
     /** Starts it, and does not wait until it serves. */
     public Minio(Path folder) throws IOException {
+        this(folder, Map.of());
+    }
+
+    /** The same with further variables. */
+    public Minio(Path folder, Map<String, String> settings) throws IOException {
         Files.createDirectories(folder.resolve("data/backups"));
         ProcessBuilder server = new ProcessBuilder(
                 UserCache.installed("minio/bin/minio").toString(), "server", "--quiet", "--address", address, "data");
@@ -31,6 +36,7 @@ public final class Minio implements AutoCloseable {
                         "tester",
                         "MINIO_ROOT_PASSWORD",
                         "the:secret"));
+        server.environment().putAll(settings);
         process = server.directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())

@@ -167,4 +167,12 @@ class RetentionTest {
                 .as("before the waiting push has begun")
                 .isFalse();
     }
+
+    @Test
+    void theLastImagesOfAPreviewDoNotStayForEver() {
+        add("old", 20, "slipway-preview-1", "", "");
+        add("young", 1, "slipway-preview-2", "", "");
+
+        assertThat(expired("shop/pr-7/web", 10, 7, NONE)).containsExactly("old");
+    }
 }

@@ -11,6 +11,7 @@ import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.ShellTools;
 import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +97,37 @@ class ImageBuilderTest {
 
         assertThat(Await.get(recovered.execute(facts, Duration.ofMinutes(1))).output())
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void buildsADockerfileAsDockerDoes() throws Exception {
+        String said = output(builder(SHOP, """
+                mkdir base && cp /bin/busybox base/sh && printf 'FROM scratch\\nCOPY sh /bin/\\n' >base/Dockerfile
+                printf 'SHELL ["/bin/sh", "-o", "pipefail", "-c"]\\nRUN exit 3 | true\\n' >>base/Dockerfile
+                buildah build base >log 2>&1 || grep -o 'exit status 3' log | head -n 1
+                cat .config/containers/registries.conf.d/*
+                """));
+
+        assertThat(said).contains("exit status 3", "unqualified-search-registries = [\"docker.io\"]");
+    }
+
+    @Test
+    @Needs(Need.UUTILS)
+    void getsItsIdsWithUutilsToo() throws Exception {
+        String script = Supervisor.install(folder, "image-builds.sh").toString();
+
+        assertThat(TaskUsers.run(
+                        "env",
+                        "PATH=" + ShellTools.uutils() + ":" + Programs.PATH,
+                        "/bin/sh",
+                        script,
+                        "enter",
+                        "99911",
+                        "3839295488",
+                        "65536",
+                        "cat",
+                        "/proc/self/uid_map"))
+                .hasValueSatisfying(map -> assertThat(map).contains("3839295488"));
     }
 
     @Test

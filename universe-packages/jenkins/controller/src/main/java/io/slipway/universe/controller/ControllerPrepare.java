@@ -25,17 +25,21 @@ public final class ControllerPrepare {
 
     private final Map<String, String> environment;
     private final Path sandbox;
+    private final Map<String, String> checksums;
     private final PrintStream progress;
 
-    ControllerPrepare(Map<String, String> environment, Path sandbox, PrintStream progress) {
+    /** @param checksums of downloaded plugins, by {@code name:version} */
+    ControllerPrepare(
+            Map<String, String> environment, Path sandbox, Map<String, String> checksums, PrintStream progress) {
+        this.checksums = checksums;
         this.environment = environment;
         this.sandbox = sandbox.toAbsolutePath();
         this.progress = progress;
     }
 
     /** The program. */
-    public static void main(String[] args) {
-        System.exit(new ControllerPrepare(System.getenv(), Path.of(""), System.err).run());
+    public static void main(String[] args) throws IOException {
+        System.exit(new ControllerPrepare(System.getenv(), Path.of(""), PinnedPlugins.checksums(), System.err).run());
     }
 
     int run() {
@@ -76,12 +80,8 @@ public final class ControllerPrepare {
                 credentials.checkForJenkins(settings.service());
             }
             JenkinsHome jenkins = new JenkinsHome(settings, home, launch);
-            Plugins folder = new Plugins(
-                    home.resolve("plugins"),
-                    settings.pluginSource(),
-                    war.version(),
-                    PinnedPlugins.checksums(),
-                    progress);
+            Plugins folder =
+                    new Plugins(home.resolve("plugins"), settings.pluginSource(), war.version(), checksums, progress);
             String missing = PinnedPlugins.install(settings, home, !known, folder);
             if (!missing.isEmpty()) {
                 progress.println(missing);

@@ -18,6 +18,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
+import org.codehaus.groovy.control.SourceUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,9 +51,14 @@ class ControllerPrepareTest {
         frontDoor.close();
     }
 
+    /** The stand-ins of plugins have other checksums than the real ones. */
+    private Map<String, String> checksums = Map.of();
+
     private int prepare() {
         output.reset();
-        return new ControllerPrepare(environment, sandbox, new PrintStream(output, true, StandardCharsets.UTF_8)).run();
+        return new ControllerPrepare(
+                        environment, sandbox, checksums, new PrintStream(output, true, StandardCharsets.UTF_8))
+                .run();
     }
 
     private String file(String name) throws IOException {
@@ -228,7 +234,7 @@ class ControllerPrepareTest {
         assertThat(prepare()).isZero();
         assertThat(output.toString(StandardCharsets.UTF_8))
                 .contains("plugins.source")
-                .contains(PinnedPlugins.all());
+                .contains(PinnedPlugins.all().get(0), " more");
         assertThat(file("launch/credentials")).contains("notice=The plugins for pipelines are not installed");
 
         Files.writeString(sandbox.resolve("home/config.xml"), "<hudson/>");
@@ -265,6 +271,44 @@ class ControllerPrepareTest {
         environment.put("JENKINS_PINNED_PLUGINS", "auto");
         assertThat(prepare()).isZero();
         assertThat(sandbox.resolve("home/plugins")).isEmptyDirectory();
+    }
+
+    @Test
+    void aPluginWithAnotherChecksumIsNotInstalled() throws IOException {
+        checksums = PinnedPlugins.checksums();
+        environment.put("JENKINS_PLUGIN_SOURCE", frontDoor.url() + "/plugins");
+        environment.put("JENKINS_PINNED_PLUGINS", "always");
+
+        assertThat(prepare()).isZero();
+        assertThat(output.toString(StandardCharsets.UTF_8)).containsPattern("SHA-256 \\w{64}, expected \\w{64}");
+        assertThat(sandbox.resolve("home/plugins")).isEmptyDirectory();
+        assertThat(PinnedPlugins.forRepositories()).containsAll(checksums.keySet());
+    }
+
+    @Test
+    void repositoriesBringTheirPluginsScriptsAndServersUntilTheyAreGone() throws IOException {
+        Path scripts = sandbox.resolve("home/init.groovy.d");
+        environment.put("JENKINS_PLUGIN_SOURCE", frontDoor.url() + "/plugins");
+        environment.put(
+                "JENKINS_REPOSITORIES",
+                "a,gitea,https://git.test/sub/shop/a,main,false,/shop/pr- b,github,https://github.com/x/b,main,true,/shop/b- ");
+
+        assertThat(prepare()).isZero();
+        assertThat(sandbox.resolve("home/plugins/gitea.jpi")).exists();
+        assertThat(sandbox.resolve("launch/library/vars/slipwayPipeline.groovy"))
+                .exists();
+        assertThat(file("launch/servers.yaml"))
+                .contains("https://git.test/sub\"")
+                .doesNotContain("gitHub");
+        assertThat(file("launch/repositories.json")).contains("https://git.test/sub/api/v1", "https://api.github.com");
+        assertThat(scripts.toFile().listFiles()).hasSize(5).allSatisfy(script -> {
+            SourceUnit.create(script.getName(), Files.readString(script.toPath()))
+                    .parse();
+        });
+
+        environment.remove("JENKINS_REPOSITORIES");
+        assertThat(prepare()).isZero();
+        assertThat(scripts.resolve("slipway-repositories.groovy")).doesNotExist();
     }
 
     @Test

@@ -2,10 +2,12 @@ package io.slipway.universe.jenkins.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.universe.framework.Sharing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -59,5 +61,22 @@ class BuildMatcherTest {
         BuildMatcher matcher = matched(Set.of("docker"), "docker");
         assertThat(matcher.newAgents).isEmpty();
         assertThat(matcher.needed).containsExactly("waits");
+    }
+
+    @Test
+    void pullRequestsAndOtherBuildsNeverShareAnAgent() {
+        Template apart = LINUX.forPullRequests();
+        BuildMatcher matcher = new BuildMatcher(List.of(LINUX, apart), Set.of(), LIMIT);
+        matcher.addAgent("idle", LINUX, 1, BuildMatcher.Availability.CONNECTED);
+
+        matcher.assign(new QueueItem(1, "store/PR-2", "linux", Instant.EPOCH, "", true), LabelExpression.of("linux"));
+        matcher.assign(new QueueItem(2, "store/main", "", Instant.EPOCH, "", true), LabelExpression.of(""));
+
+        assertThat(matcher.newAgents).containsExactly(apart);
+        assertThat(matcher.assigned).isEqualTo(Map.of(2L, "idle"));
+        assertThat(apart.oneShot()).isTrue();
+        assertThat(TaskOwner.isOfPullRequest("shop_agents@" + new NodeNames("abcd", () -> "0123").next(apart.name())))
+                .as("the masters' rule")
+                .isTrue();
     }
 }
