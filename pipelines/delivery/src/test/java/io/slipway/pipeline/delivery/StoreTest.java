@@ -23,7 +23,7 @@ class StoreTest {
     called() { echo "$*" >> calls; case "$*" in *"$FAILING"*) return $CODE ;; esac; }
     slipway() { called slipway "$@"; [ "$2" != image ] || echo r:1/shop/web@sha256:staged; }
     buildah() {
-      called buildah "$@"
+      called buildah "$@" || return
       echo progress
       case $1 in login) tee password > "$REGISTRY_AUTH_FILE" ;; build) echo id > "$work/id" ;;
         push) printf sha256:built > "$work/digest" ;; esac

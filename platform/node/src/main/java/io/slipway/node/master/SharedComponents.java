@@ -102,12 +102,7 @@ record SharedComponents(
         ClusterNames names = names(base, master, scheduler, leader);
         ClusterProblems problems = new ClusterProblems(base.component("problems"), log);
         TeamDisks disks = new TeamDisks(teams, master, scheduler);
-        Folders folders = new Folders(
-                Components.onSharedLoop(base),
-                log,
-                new FolderWiring(master, scheduler, jobs, secrets, teams, policies));
-        teams.follow(folders);
-        auth.connect(folders, config::publicUrl);
+        Folders folders = folders(base, new FolderWiring(master, scheduler, jobs, secrets, teams, policies), auth);
         logins.signWith(auth::identityToken);
         return new SharedComponents(
                 epochs,
@@ -148,6 +143,13 @@ record SharedComponents(
     /** An API for components that call it for a user, with the checks of the front door. */
     HttpTransport onBehalf(HttpHandler api, String prefix) {
         return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
+    }
+
+    private static Folders folders(Foundation base, FolderWiring wiring, Auth auth) {
+        Folders folders = new Folders(Components.onSharedLoop(base), base.log(), wiring);
+        wiring.teams().follow(folders);
+        auth.connect(folders, base.config()::publicUrl);
+        return folders;
     }
 
     private static RegistryLogins logins(Secrets secrets, Sights sights, Teams teams) {

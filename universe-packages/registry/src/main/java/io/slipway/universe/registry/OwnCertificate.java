@@ -14,7 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A certificate that the registry signs itself. Nodes get it from the masters, and trust it for these addresses only. */
+/** A certificate that the registry signs itself. Nodes get it from the masters, and trust it at its addresses. */
 record OwnCertificate(KeyStore keys) {
 
     /** Keytool needs one. The file's mode protects the key. */

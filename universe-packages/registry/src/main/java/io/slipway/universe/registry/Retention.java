@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 record Retention(int last, Duration age, Pattern tags, String shared) {
 
-    /** How the tags of previews begin. Each preview has a repository of its own, which must not keep images for ever. */
+    /** How the tags of previews begin. Each has a repository of its own, which must not keep images for ever. */
     private static final String OF_PREVIEW = "slipway-preview-";
     /** Returns what can go; indexes before their children, so that an interruption leaves no index with a gap. */
     List<Manifest> expired(Repository repository, Needs needs, Instant now) {

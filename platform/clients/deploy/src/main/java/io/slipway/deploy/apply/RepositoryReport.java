@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Says after a run what is left to do for the repositories of a folder, and what would keep their builds from working. */
+/** Says after a run what is left to do for the repositories of a folder, and what would stop their builds. */
 record RepositoryReport(SlipwayClient client, String url, Consumer<String> note, Consumer<String> warn) {
 
     /** @param source as it was written */

@@ -132,6 +132,7 @@ class Repository {
         def project = project() ?: Jenkins.get().createProject(WorkflowMultiBranchProject, declared.job)
         if (project.description != DESCRIPTION) {
             project.description = DESCRIPTION
+            project.projectFactory.scriptPath = 'Dockerfile'
             project.orphanedItemStrategy = new DefaultOrphanedItemStrategy(true, '', '')
             project.addTrigger(new PeriodicFolderTrigger('5m')) // for lost webhooks
         }
@@ -192,7 +193,8 @@ class Repository {
         }
         pushes = answer.body.permissions?.push != false
         // Jenkins only builds commits that have this file. StandardPipeline decides what then runs.
-        String file = [200: 'Dockerfile', 404: 'Jenkinsfile'][ask('/contents/Dockerfile?ref=' + declared.branch).status]
+        def status = { String name -> ask('/contents/' + name + '?ref=' + declared.branch).status }
+        String file = status('Dockerfile') == 200 ? 'Dockerfile' : status('Jenkinsfile') == 200 ? 'Jenkinsfile' : null
         if (file && project().projectFactory.scriptPath != file) {
             project().projectFactory.scriptPath = file
             project().save()

@@ -1,7 +1,8 @@
 package io.slipway.topology.network.plan;
 
 /**
- * A top-level path with a Unix user, or its previews as {@code shop:previews}. Its packets carry its id, which is never used again.
+ * A top-level path with a Unix user, or its previews as {@code shop:previews}.
+ * Its packets carry its id, which is never used again.
  *
  * @param team whether it can be closed
  * @param developed whether a developer can start tasks in it
