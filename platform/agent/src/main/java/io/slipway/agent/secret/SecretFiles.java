@@ -4,6 +4,7 @@ import io.slipway.agent.sandbox.SandboxCollector;
 import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.TaskFile;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -102,7 +102,7 @@ public record SecretFiles(Path work) {
             view.setPermissions(old.permissions());
             view.setOwner(old.owner());
             view.setGroup(old.group());
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.commit(next, file);
         } finally {
             Files.deleteIfExists(next);
         }

@@ -8,7 +8,6 @@ import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
@@ -52,12 +51,11 @@ class RecordedPlansTest {
 
     private static String answered(PolicyCluster cluster, Path folder, String command) {
         StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
         String checkout = Checkout.path("").toString();
         int exitCode = cluster.cli(
-                PolicyCluster.ADMIN,
-                command.replace("./", folder + "/").replace("CHECKOUT", checkout),
-                out,
-                Writer.nullWriter());
+                PolicyCluster.ADMIN, command.replace("./", folder + "/").replace("CHECKOUT", checkout), out, err);
+        System.err.print(exitCode == 1 ? err : ""); // the record has no messages, and so no cause of a difference
         String text = command.contains("--json") && !out.toString().isEmpty()
                 ? Json.parse(out.toString()).toString()
                 : out.toString();

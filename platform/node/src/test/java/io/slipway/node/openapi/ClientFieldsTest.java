@@ -25,7 +25,7 @@ class ClientFieldsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Accounts, auth users tokens sso audit",
+        "Accounts, auth users tokens trusts sso audit",
         "Alerts, alerts",
         "Backups, backups volume-backups",
         "Capacity, capacity",

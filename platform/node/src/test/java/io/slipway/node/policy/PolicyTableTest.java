@@ -181,6 +181,7 @@ class PolicyTableTest {
                 .hasSameElementsAs(Stream.of(Power.values())
                         .filter(power ->
                                 power != Power.UNCONFINED && power != Power.CLUSTER_ORIGIN && power != Power.PROTECTED)
+                        .filter(power -> !power.word().startsWith("preview-")) // see PreviewRulesTest
                         .map(Power::word)
                         .toList());
     }

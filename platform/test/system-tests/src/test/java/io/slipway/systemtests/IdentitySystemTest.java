@@ -89,7 +89,7 @@ class IdentitySystemTest {
                     "credentials of MinIO",
                     () -> admin.run(assume + token(admin, "/readonly/client") + " || true")
                             .contains("<SecretAccessKey>"));
-            assertThat(admin.run(assume + token(admin, "/shop/runner"))).contains("<Error>", "audience");
+            assertThat(admin.run(assume + token(admin, "/shop/runner"))).contains("<Error>", "Client ID");
         }
     }
 
