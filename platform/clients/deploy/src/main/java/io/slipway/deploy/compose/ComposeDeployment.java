@@ -82,7 +82,7 @@ public final class ComposeDeployment {
         // Errors should not have to wait for the builds.
         Translation planned = new ClusterTarget(facts, unbuilt, ImageFacts::byName, (path, value) -> path)
                 .translate(project, new Notes());
-        requireFreePorts(planned);
+        requireFreePorts(planned, patience);
         requireFreeJobPaths(planned);
         planned.replaced().stream()
                 .filter(any -> !request.removeOrphans)
@@ -160,11 +160,11 @@ public final class ComposeDeployment {
                 build.ports());
     }
 
-    private void requireFreePorts(Translation planned) {
+    private void requireFreePorts(Translation planned, Patience patience) {
         if (planned.published().isEmpty()) {
             return;
         }
-        Map<String, String> owners = facts.local() ? ownersAtLoopback() : ownersInCluster();
+        Map<String, String> owners = patience.retry(facts.local() ? this::ownersAtLoopback : this::ownersInCluster);
         for (PublishedPort port : planned.published()) {
             if (facts.local() && port.isAtEdge()) {
                 continue;
