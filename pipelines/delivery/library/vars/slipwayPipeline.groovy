@@ -41,7 +41,8 @@ def call(Map given = [:]) {
         stage('Production') {
             withEnv(['GIT_COMMIT=' + commit]) {
                 slipwayApply(apply + [vars: [env: 'production', image: image], agent: options.agent, strategy: 'canary',
-                        steps: options.steps, approve: 'The canary has too few requests to be judged. Go on?'])
+                        steps: options.steps, askOnce: true,
+                        approve: 'The canary cannot go on by itself; the log says why. Give it all requests?'])
             }
         }
     }

@@ -26,7 +26,7 @@ class CommandLine implements Serializable {
     static String deploy(Map options) {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
                 'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'inputId', 'job',
-                'strict', 'credentials', 'forks'])
+                'strict', 'askOnce', 'credentials', 'forks'])
         require(options.file, "slipwayDeploy needs a file, such as file: 'app.json'")
         List words = ['slipway', 'deploy', '-f', options.file] + pairs('--var', options.vars)
         words += option('--var-file', options.varFile)
@@ -43,7 +43,7 @@ class CommandLine implements Serializable {
     static String apply(Map options) {
         check(options, ['folder', 'vars', 'varFile', 'prune', 'preview', 'dryRun', 'savePlan', 'plan', 'timeout',
                 'force', 'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash',
-                'inputId', 'credentials', 'forks'])
+                'inputId', 'askOnce', 'credentials', 'forks'])
         require(options.folder, "slipwayApply needs a folder, such as folder: 'deploy'")
         require(!(options.plan && options.approve), 'slipwayApply takes plan or approve, not both: after the first'
                 + ' approved release the plan is out of date. Ask with the step input before it applies the plan')

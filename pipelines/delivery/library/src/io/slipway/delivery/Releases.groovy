@@ -10,7 +10,7 @@ class Releases implements Serializable {
 
     /**
      * @param steps the script of the step
-     * @param options of the call; it reads agent, stash, approve, inputId, credentials and forks
+     * @param options of the call; it reads agent, stash, approve, askOnce, inputId, credentials and forks
      */
     Releases(steps, String step, Map options) {
         this.steps = steps
@@ -54,7 +54,7 @@ class Releases implements Serializable {
                 String id = options.inputId == null ? 'Release-' + release + '-' + round : options.inputId.toString()
                 steps.input(id ? [id: id, message: question] : [message: question])
                 code = onNode {
-                    status(CommandLine.release('promote', release))
+                    status(CommandLine.release('promote', release, options.askOnce ? ['--full'] : []))
                     return status(CommandLine.release('wait', release, ['--until-hold']))
                 }
             }

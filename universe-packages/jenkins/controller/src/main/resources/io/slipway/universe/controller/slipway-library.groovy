@@ -4,12 +4,16 @@ import hudson.FilePath
 import hudson.model.Job
 import hudson.model.Run
 import hudson.model.TaskListener
+import jenkins.util.Timer
 import org.jenkinsci.plugins.scriptsecurity.scripts.ScriptApproval
+import org.jenkinsci.plugins.workflow.flow.FlowExecution
+import org.jenkinsci.plugins.workflow.flow.FlowExecutionListener
 import org.jenkinsci.plugins.workflow.libs.LibraryConfiguration
 import org.jenkinsci.plugins.workflow.libs.LibraryResolver
 import org.jenkinsci.plugins.workflow.libs.LibraryRetriever
 
 ExtensionList.lookup(LibraryResolver).add(new BundledLibrary())
+ExtensionList.lookup(FlowExecutionListener).add(new EarlierQuestions())
 // The library explains wrong options with it.
 ScriptApproval.get().approveSignature('new java.lang.IllegalArgumentException java.lang.String')
 
@@ -26,6 +30,18 @@ class BundledLibrary extends LibraryResolver {
             !it.is(this) && it.forJob(job, versions).any { other -> other.name == 'slipway' }
         }
         return elsewhere ? [] : [library]
+    }
+}
+
+/**
+ * After a restart, the step input of a build that has asked before waits for its own thread, and fails after a minute.
+ * It does not if another thread has loaded the build's questions.
+ */
+class EarlierQuestions extends FlowExecutionListener {
+    void onResumed(FlowExecution execution) {
+        Timer.get().submit({
+            execution.owner.executable.actions.find { it.getClass().simpleName == 'InputAction' }?.executions
+        } as Runnable)
     }
 }
 
