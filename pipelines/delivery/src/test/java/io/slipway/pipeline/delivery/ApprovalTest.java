@@ -140,6 +140,12 @@ class ApprovalTest {
     }
 
     @Test
+    void oneYesCanSkipAllFurtherSteps() throws IOException {
+        assertThat(run(CART + ", askOnce: true")).isEqualTo("SUCCESS");
+        assertThat(build.log()).contains("slipway release promote cart --full");
+    }
+
+    @Test
     void failsWhenItsReleaseWasAbortedDuringTheQuestion() throws IOException {
         build.person = (id, message) -> shell("slipway release abort cart").status() == 0;
         assertThat(run(CART)).contains("exit code 4");
