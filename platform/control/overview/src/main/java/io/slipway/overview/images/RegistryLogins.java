@@ -65,10 +65,10 @@ public final class RegistryLogins {
 
     /** Returns the value of a secret, a Docker configuration for the path of a login, or a new ID token. */
     public Optional<String> find(String path) {
-        return PullLogin.of(path)
-                .map(this::configuration)
-                .or(() -> TaskIdentity.of(path).map(identities))
-                .orElseGet(() -> secrets.apply(path));
+        Optional<TaskIdentity> identity = TaskIdentity.of(path);
+        return identity.isPresent()
+                ? identities.apply(identity.get())
+                : PullLogin.of(path).map(this::configuration).orElseGet(() -> secrets.apply(path));
     }
 
     /**

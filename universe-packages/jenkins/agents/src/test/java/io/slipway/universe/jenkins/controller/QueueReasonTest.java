@@ -27,6 +27,14 @@ class QueueReasonTest {
         assertThat(QueueReason.label(why)).isEqualTo(label);
     }
 
+    /** As Jenkins 2.568.2 has answered for a pull request that asked for an agent of other builds. */
+    @Test
+    void findsTheLabelOfABuildThatTheControllerKeepsFromAnAgent() {
+        assertThat(QueueReason.label("Waiting for next available executor on ‘images&&!images--pr’;"
+                        + " ‘slipway-signpost.images--pr.02cde335ccc2’ doesn’t have label ‘images&&!images--pr’"))
+                .isEqualTo("images&&!images--pr");
+    }
+
     @Test
     void recognisesBuildsForAnyNode() {
         assertThat(QueueReason.label("Waiting for next available executor")).isEmpty();
