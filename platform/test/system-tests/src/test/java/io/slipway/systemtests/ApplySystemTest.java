@@ -263,8 +263,11 @@ class ApplySystemTest {
                     slipway volume create /shop/pr-8/unused
                     sed 's,name: files,name: /shop/outside,; s,/web,/other,' store/web.yaml >store/other.yaml
                     sed -i 's/3d/30s/' store/folder.yaml
-                    slipway apply store --var env=pr-8 --preview
                     """);
+            assertThat(shell.run(2, "slipway apply store --var env=pr-8 --preview"))
+                    .contains("the volume /shop/outside", "slipway policy allow /shop preview-powers");
+            shell(cluster).run("slipway policy allow /shop preview-powers");
+            shell.run("slipway apply store --var env=pr-8 --preview");
             cluster.kill();
             cluster.start();
             Await.value(

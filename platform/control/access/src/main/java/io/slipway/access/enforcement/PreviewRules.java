@@ -39,15 +39,16 @@ record PreviewRules(Judge judge) {
             }
             return;
         }
-        for (String volume : DataUse.of(spec).named().keySet()) {
-            if (!NamedVolume.groupOf(volume).isWithin(preview)) {
-                throw new ApiError(
-                        403, "the preview " + preview + " may not mount " + volume + ", only volumes within its path");
-            }
-        }
-        refusal(spec.id(), wishes, spec.secrets().values()).ifPresent(why -> {
-            throw new ApiError(403, why);
-        });
+        Stream<Wish> volumes = DataUse.of(spec).named().keySet().stream()
+                .filter(volume -> !NamedVolume.groupOf(volume).isWithin(preview))
+                .map(volume -> new Wish("the volume " + volume, Permit.of(Power.PREVIEW_POWERS)));
+        refusal(
+                        spec.id(),
+                        Stream.concat(wishes.stream(), volumes).toList(),
+                        spec.secrets().values())
+                .ifPresent(why -> {
+                    throw new ApiError(403, why);
+                });
     }
 
     /** Why a workload that counts as a preview may not have these. Outside a preview it has no secret of its own. */
