@@ -34,7 +34,7 @@ class IdentitySystemTest {
             for app in shop/runner:slipway readonly/client:minio; do
               cat >cluster/${app#*:}.yaml <<END
             id: /${app%:*}
-            cmd: while sleep 0.2; do echo "token \\$(cat \\$SLIPWAY_IDENTITY_FILE)"; done
+            cmd: while sleep 0.2; do echo "user \\$(id -u) token \\$(cat \\$SLIPWAY_IDENTITY_FILE)"; done
             cpus: 0.1
             mem: 32Mi
             identity: {audience: ${app#*:}, lifetime: 10s}
@@ -107,8 +107,8 @@ class IdentitySystemTest {
         admin.run(apply + "shared --preview");
         admin.await(build + "slipway app log /shop/pr-7/web", "user 700");
         assertThat(admin.run("slipway app log /shop/pr-7/web"))
-                .doesNotContain("user "
-                        + admin.run("slipway exec /shop/runner -- id -u").strip());
+                .doesNotContain(admin.run("slipway app log /shop/runner | grep -o 'user [0-9]*' | tail -n 1")
+                        .strip());
         admin.run(1, build + "slipway secret get shop/shared/key");
         admin.run(1, build + "slipway app log /shop/runner");
         admin.run(build + "slipway preview remove /shop/pr-7 --yes");

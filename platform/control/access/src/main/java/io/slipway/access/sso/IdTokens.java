@@ -155,6 +155,7 @@ public final class IdTokens {
     }
 
     private static AuthError refused(String why) {
-        return new AuthError(401, AuthError.Code.ERR_INVALID_CREDENTIALS, "the ID token is not valid: " + why);
+        // The JDK's HTTP client drops the body of a 401 in answer to a POST, and with it the reason.
+        return new AuthError(403, AuthError.Code.ERR_INVALID_CREDENTIALS, "the ID token is not valid: " + why);
     }
 }

@@ -98,9 +98,7 @@ public final class TokenExchange {
         }
         return matches.stream()
                 .findFirst()
-                .orElseThrow(() -> new AuthError(
-                        401,
-                        AuthError.Code.ERR_INVALID_CREDENTIALS,
+                .orElseThrow(() -> forbidden(
                         misses.isEmpty()
                                 ? "no trust" + name.map(one -> " '" + one + "'").orElse("") + " has the issuer '"
                                         + issuer + "'; an admin adds one to 'trusts' of a folder"

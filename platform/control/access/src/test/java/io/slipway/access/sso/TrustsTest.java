@@ -199,7 +199,7 @@ class TrustsTest {
 
         var unused = door.auth.users().remove(ACCOUNT);
         addAccount();
-        assertThat(exchange(PULL).status()).as("a later account of that name").isEqualTo(401);
+        assertThat(exchange(PULL).status()).as("a later account of that name").isEqualTo(403);
     }
 
     @ParameterizedTest
@@ -230,7 +230,7 @@ class TrustsTest {
 
         assertThat(secret(own, "shop/key")).as("it is no login").isEqualTo(401);
         assertThat(exchange(inPreview, "").text()).contains("task is in a preview");
-        for (int status : List.of(200, 200, 401)) {
+        for (int status : List.of(200, 200, 403)) {
             assertThat(exchange(own, "").status()).isEqualTo(status);
             door.ask(admin, "PATCH", "/acs/identity", "{\"rotate\":true}");
         }
