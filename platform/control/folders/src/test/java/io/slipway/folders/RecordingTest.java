@@ -20,13 +20,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecordingTest {
-    private static final Stamp NOW = new Stamp(Instant.EPOCH, "ann", Optional.of("c0ffee"), Optional.empty());
+    private static final Stamp NOW =
+            new Stamp(Instant.EPOCH, "ann", Optional.of("c0ffee"), Optional.empty(), Optional.empty());
     private static final Optional<FolderChange.Terms> PREVIEW = Optional.of(new FolderChange.Terms(60, 1, 512, 2));
     private static final FolderId SHOP = FolderId.of("/shop", "store");
     private static final ObjectKey WEB = new ObjectKey("app", "/shop/web");
 
     private final FoldersCore core = new FoldersCore();
     private final List<String> running = new ArrayList<>();
+
+    private Optional<String> repository = Optional.empty();
 
     private void record(
             FolderId id, Optional<FolderChange.Terms> preview, boolean takeOver, FolderChange.Item... items) {
@@ -41,9 +44,10 @@ class RecordingTest {
                 return running;
             }
         };
-        FolderChange change =
-                new FolderChange(NOW.commit(), Optional.empty(), preview, List.of(items), List.of(), takeOver, false);
-        core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, NOW, contents, true).decide())));
+        FolderChange change = new FolderChange(
+                NOW.commit(), Optional.empty(), Optional.empty(), preview, List.of(items), List.of(), takeOver, false);
+        Stamp stamp = new Stamp(NOW.time(), NOW.user(), NOW.commit(), NOW.buildUrl(), repository);
+        core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, stamp, contents, true).decide())));
     }
 
     private void record(FolderId id, FolderChange.Item... items) {
@@ -97,6 +101,23 @@ class RecordingTest {
                     .as("%s", item)
                     .isInstanceOf(ApiError.class);
         }
+    }
+
+    @Test
+    void aFolderBelongsToOneRepositoryAlsoAfterARunByHand() {
+        repository = Optional.of("/shop/blog");
+        record(SHOP);
+        repository = Optional.empty();
+        record(SHOP);
+
+        repository = Optional.of("/shop/wiki");
+        assertThatThrownBy(() -> record(SHOP)).hasMessageContaining("the repository /shop/blog, not of /shop/wiki");
+        repository = Optional.empty();
+        record(SHOP, Optional.empty(), true);
+        repository = Optional.of("/shop/wiki");
+        record(SHOP);
+        assertThat(core.ledger().find(SHOP).orElseThrow().applied().repository())
+                .contains("/shop/wiki");
     }
 
     @Test

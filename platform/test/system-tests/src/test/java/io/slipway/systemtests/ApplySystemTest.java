@@ -250,6 +250,9 @@ class ApplySystemTest {
             shell.run("slipway apply store --var env=prod; sed -i 's/max: 10/max: 1/' store/folder.yaml");
             assertThat(shell.run(2, "slipway apply store --var env=prod --preview"))
                     .contains("cannot become one");
+            shell.run("SLIPWAY_REPOSITORY=/shop/store slipway apply store --var env=prod");
+            assertThat(shell.run(2, "GITHUB_REPOSITORY=shop/copy slipway apply store --var env=prod --prune"))
+                    .contains("nothing was changed", "/shop/store, not of shop/copy");
             assertThat(shell.run(2, "slipway apply store --var env= --preview")).contains("is a variable empty?");
             shell.run("slipway preview remove /shop/prod --yes; slipway apply store --var env=pr-8 --preview");
             assertThat(shell.run(2, "slipway apply store --var env=pr-9 --preview"))

@@ -103,6 +103,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
                 cluster,
                 source,
                 releaser.terms().chosen().build(),
+                releaser.caller().environment(),
                 chosen.preview ? Optional.of(PreviewTerms.of(source)) : Optional.empty(),
                 chosen.takeOver);
         boolean check = !isDryRun()

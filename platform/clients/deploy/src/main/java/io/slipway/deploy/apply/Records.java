@@ -22,6 +22,10 @@ final class Records {
     /** In place of the digest of a description. */
     private static final String UNFINISHED = "unfinished";
 
+    /** What names the repository of a build in Jenkins, GitHub Actions and GitLab. */
+    private static final List<String> REPOSITORY =
+            List.of("SLIPWAY_REPOSITORY", "GITHUB_REPOSITORY", "CI_PROJECT_PATH");
+
     private final SlipwayClient client;
     private final Cluster cluster;
     private final Source source;
@@ -37,6 +41,7 @@ final class Records {
             Cluster cluster,
             Source source,
             BuildInfo build,
+            Map<String, String> environment,
             Optional<PreviewTerms> preview,
             boolean takeOver) {
         this.client = client;
@@ -46,6 +51,14 @@ final class Records {
         this.terms = Json.object()
                 .with("commit", build.commit().map(Json::of).orElse(Json.MISSING))
                 .with("buildUrl", build.buildUrl().map(Json::of).orElse(Json.MISSING))
+                .with(
+                        "repository",
+                        REPOSITORY.stream()
+                                .map(name -> environment.getOrDefault(name, ""))
+                                .filter(value -> !value.isEmpty())
+                                .findFirst()
+                                .map(Json::of)
+                                .orElse(Json.MISSING))
                 .with("preview", preview.map(PreviewTerms::sent).orElse(Json.MISSING))
                 .with("takeOver", takeOver);
     }

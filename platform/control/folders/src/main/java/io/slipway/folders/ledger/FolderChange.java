@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * The body of a request that records what is applied. Objects that it does not name stay.
  *
+ * @param repository that of the build which applies the folder
  * @param preview makes the folder a preview, or renews it
  * @param unfinished whether the run has more to do
  * @param takeOver whether objects of other folders move to this one
@@ -14,6 +15,7 @@ import java.util.Optional;
 public record FolderChange(
         Optional<String> commit,
         Optional<String> buildUrl,
+        Optional<String> repository,
         Optional<Terms> preview,
         List<Item> objects,
         List<ObjectKey> drop,

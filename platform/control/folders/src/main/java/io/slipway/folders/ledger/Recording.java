@@ -26,13 +26,13 @@ public record Recording(
     public FolderRecord.Changed decide() {
         require(
                 400,
-                (stamp.commit() + "" + stamp.buildUrl()).length() <= TEXT_MAX,
-                "the commit or the URL is too long");
+                (stamp.commit() + "" + stamp.buildUrl() + stamp.repository()).length() <= TEXT_MAX,
+                "the commit, the URL or the repository is too long");
         Optional<Folder> old = ledger.find(id);
         require(409, old.filter(Folder::isRemoving).isEmpty(), "the preview " + id.path() + " is being removed");
         FolderRecord.Changed record = new FolderRecord.Changed(
                 id,
-                stamp,
+                new Stamp(stamp.time(), stamp.user(), stamp.commit(), stamp.buildUrl(), repository(old)),
                 change.unfinished(),
                 preview(old),
                 change.objects().stream().map(this::entry).toList(),
@@ -51,6 +51,19 @@ public record Recording(
                 "a top-level path can have " + FOLDERS_MAX + " folders with " + (BYTES_MAX >> 20)
                         + " MiB of records; drop some with 'slipway folder forget'");
         return record;
+    }
+
+    /** Two repositories whose folders have one name would prune each other's objects. A person's run keeps the owner. */
+    private Optional<String> repository(Optional<Folder> old) {
+        Optional<String> owner =
+                old.flatMap(folder -> folder.applied().repository()).filter(any -> !change.takeOver());
+        Optional<String> result = stamp.repository().or(() -> owner);
+        require(
+                409,
+                owner.isEmpty() || owner.equals(result),
+                id + " is applied by builds of the repository " + owner.orElse("") + ", not of " + result.orElse("")
+                        + "; give this folder another 'name', or apply it once with --take-over if it has moved");
+        return result;
     }
 
     private boolean isOfSameTeam(Folder other) {

@@ -7,5 +7,7 @@ import java.util.Optional;
  * Who has applied something, when, and from where.
  *
  * @param user empty on a cluster without logins
+ * @param repository whose builds apply the folder
  */
-public record Stamp(Instant time, String user, Optional<String> commit, Optional<String> buildUrl) {}
+public record Stamp(
+        Instant time, String user, Optional<String> commit, Optional<String> buildUrl, Optional<String> repository) {}
