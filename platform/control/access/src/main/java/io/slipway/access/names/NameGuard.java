@@ -109,16 +109,22 @@ public final class NameGuard {
     private void checkPreviews(NameOwners owners, PathId workload, NameUse use) {
         Optional<PathId> preview = owners.teams().preview(workload);
         for (NameIndex.Holder holder : owners.index().of(use.name())) {
-            if (holder.name().equals(use.name())
-                    && !owners.teams().preview(holder.id()).equals(preview)) {
+            boolean sameTeam = TeamsView.topLevel(holder.id()).equals(TeamsView.topLevel(workload));
+            Optional<PathId> other = owners.teams().preview(holder.id());
+            boolean fromWildcard = holder.name().isWildcard() && preview.isPresent() && sameTeam;
+            if ((holder.name().equals(use.name()) || fromWildcard) && !other.equals(preview)) {
                 metrics.count("names.refused", "kind", use.name().kind().word());
                 throw new ApiError(
                         FORBIDDEN,
                         use.name().inWords() + " of " + workload + " (" + use.field() + ") is in use"
-                                + (TeamsView.topLevel(holder.id()).equals(TeamsView.topLevel(workload))
-                                        ? " by " + holder.id()
-                                        : "")
-                                + ", and a preview shares no name; put the preview's variable into its names");
+                                + (sameTeam ? " by " + holder.id() : "")
+                                + ", and a preview shares no name; "
+                                + (!holder.name().equals(use.name())
+                                        ? "choose a host outside '"
+                                                + holder.name().value() + "'"
+                                        : preview.isEmpty() && sameTeam
+                                                ? "end it with 'slipway preview remove " + other.orElseThrow() + "'"
+                                                : "put the preview's variable into its names"));
             }
         }
     }

@@ -65,6 +65,8 @@ class PreviewRulesTest {
     private String deploy(Identity who, String id, String fields) {
         Requester requester = new Requester(who, () -> Optional.of(who));
         Group before = with(Group.empty(PathId.ROOT, Instant.EPOCH), "/shop/production/web", HOST.formatted("www"));
+        before = with(before, "/shop/production/tenants", HOST.formatted("*.tenants"));
+        before = with(before, "/shop/pr-7/first", HOST.formatted("new"));
         try {
             new PolicyReview(
                             new ResultReview(requester.present()),
@@ -97,6 +99,11 @@ class PreviewRulesTest {
         assertThat(deploy(who, "/shop/pr-7/web", "'user':'root'")).endsWith("allow /shop preview-powers");
         assertThat(deploy(who, "/shop/pr-7/web", HOST.formatted("pr-7"))).isEmpty();
         assertThat(deploy(who, "/shop/pr-7/web", HOST.formatted("www"))).contains("in use by /shop/production/web");
+        assertThat(deploy(who, "/shop/pr-7/web", HOST.formatted("acme.tenants")))
+                .contains("outside '*.tenants.");
+        assertThat(deploy(TEAM, "/shop/production/acme", HOST.formatted("acme.tenants")))
+                .isEmpty();
+        assertThat(deploy(TEAM, "/shop/production/new", HOST.formatted("new"))).endsWith("preview remove /shop/pr-7'");
 
         allow("preview-secret=shop/shared");
         allow("preview-powers");
