@@ -165,10 +165,11 @@ class Repository {
     }
 
     static void checkAll() {
+        Map answers = [:]
         ALL.values().each { one ->
             String before = one.warning
             try {
-                one.warning = one.check()
+                one.warning = one.check(answers)
             } catch (Exception failure) {
                 one.warning = 'its forge cannot be reached: ' + failure.getClass().simpleName
             }
@@ -180,28 +181,38 @@ class Repository {
                 ALL.values().findAll { it.warning }.collect { it.declared.job + ': ' + it.warning }.join('\n'))
     }
 
-    private Map ask(String path) {
-        def address = new URL("${declared.api}/repos/${declared.owner}/${declared.name}${path}")
-        return Http.send(ProxyConfiguration.open(address), 'GET', 'token ' + token())
+    /** Asks the forge about a repository with this one's token, once in each round of checks. */
+    private Map ask(Map answers, Repository about, String path) {
+        String address = "${declared.api}/repos/${about.declared.owner}/${about.declared.name}${path}"
+        return answers.computeIfAbsent([address, token()]) {
+            Http.send(ProxyConfiguration.open(new URL(address)), 'GET', 'token ' + token())
+        }
     }
 
     /** Returns what is wrong, or null. */
-    private String check() {
-        Map answer = ask('')
+    private String check(Map answers) {
+        Map answer = ask(answers, this, '')
         if (answer.status != 200) {
             return 'its forge answers with ' + answer.status + '; check its url, and the token in its secret'
         }
-        pushes = answer.body.permissions?.push != false
+        def writable = ALL.values().find { other ->
+            Map seen = other.declared.api == declared.api ? ask(answers, other, '') : [status: 404]
+            seen.status != 404 && seen.body.permissions?.push != false
+        }
+        pushes = writable != null
         // Jenkins only builds commits that have this file. StandardPipeline decides what then runs.
-        def status = { String name -> ask('/contents/' + name + '?ref=' + declared.branch).status }
+        def status = { String name -> ask(answers, this, '/contents/' + name + '?ref=' + declared.branch).status }
         String file = status('Dockerfile') == 200 ? 'Dockerfile' : status('Jenkinsfile') == 200 ? 'Jenkinsfile' : null
         if (file && project().projectFactory.scriptPath != file) {
             project().projectFactory.scriptPath = file
             project().save()
             project().scheduleBuild2(0)
         }
-        return pushes && answer.body.private ? 'its token can push, so pull requests do not get it, and cannot check out' +
-                ' this private repository; use the token of an account that can only read' : null
+        if (!file && ask(answers, this, '/branches/' + declared.branch).status == 404) {
+            return "it has no branch '" + declared.branch + "'; its default branch is '" + answer.body.default_branch + "'"
+        }
+        return pushes && answer.body.private ? 'its token can push to ' + writable.declared.name + ', so pull requests do not' +
+                ' get it, and cannot check out this private repository; use the token of an account that can only read' : null
     }
 }
 
