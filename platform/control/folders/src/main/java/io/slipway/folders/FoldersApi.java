@@ -141,7 +141,12 @@ public final class FoldersApi implements HttpHandler {
                             .filter(item -> item.digest().isPresent())
                             .forEach(item -> contents.fingerprint(new ObjectKey(item.kind(), item.id())));
                     return folders.change((ledger, now) -> {
-                        Stamp stamp = new Stamp(now, user, change.commit(), change.buildUrl(), change.repository());
+                        Stamp stamp = new Stamp(
+                                now,
+                                user,
+                                change.commit(),
+                                change.buildUrl(),
+                                change.repository().filter(any -> folders.separates()));
                         FolderRecord record =
                                 new Recording(ledger, id, change, stamp, contents, folders.separates()).decide();
                         return dryRun ? Optional.empty() : Optional.of(record);

@@ -251,7 +251,7 @@ class ApplySystemTest {
             assertThat(shell.run(2, "slipway apply store --var env=prod --preview"))
                     .contains("cannot become one");
             shell.run("SLIPWAY_REPOSITORY=/shop/store slipway apply store --var env=prod");
-            assertThat(shell.run(2, "GITHUB_REPOSITORY=shop/copy slipway apply store --var env=prod --prune"))
+            assertThat(shell.run(2, "SLIPWAY_REPOSITORY=shop/copy slipway apply store --var env=prod --prune"))
                     .contains("nothing was changed", "/shop/store, not of shop/copy");
             assertThat(shell.run(2, "slipway apply store --var env= --preview")).contains("is a variable empty?");
             shell.run("slipway preview remove /shop/prod --yes; slipway apply store --var env=pr-8 --preview");

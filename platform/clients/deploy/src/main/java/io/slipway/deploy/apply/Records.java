@@ -22,10 +22,6 @@ final class Records {
     /** In place of the digest of a description. */
     private static final String UNFINISHED = "unfinished";
 
-    /** What names the repository of a build in Jenkins, GitHub Actions and GitLab. */
-    private static final List<String> REPOSITORY =
-            List.of("SLIPWAY_REPOSITORY", "GITHUB_REPOSITORY", "CI_PROJECT_PATH");
-
     private final SlipwayClient client;
     private final Cluster cluster;
     private final Source source;
@@ -53,10 +49,8 @@ final class Records {
                 .with("buildUrl", build.buildUrl().map(Json::of).orElse(Json.MISSING))
                 .with(
                         "repository",
-                        REPOSITORY.stream()
-                                .map(name -> environment.getOrDefault(name, ""))
-                                .filter(value -> !value.isEmpty())
-                                .findFirst()
+                        Optional.ofNullable(environment.get("SLIPWAY_REPOSITORY"))
+                                .filter(name -> !name.isEmpty())
                                 .map(Json::of)
                                 .orElse(Json.MISSING))
                 .with("preview", preview.map(PreviewTerms::sent).orElse(Json.MISSING))

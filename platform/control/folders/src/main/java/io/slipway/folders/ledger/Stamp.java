@@ -1,5 +1,7 @@
 package io.slipway.folders.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,4 +12,11 @@ import java.util.Optional;
  * @param repository whose builds apply the folder
  */
 public record Stamp(
-        Instant time, String user, Optional<String> commit, Optional<String> buildUrl, Optional<String> repository) {}
+        Instant time,
+        String user,
+        Optional<String> commit,
+        Optional<String> buildUrl,
+
+        @Since(level = 4, feature = "a folder that belongs to a repository")
+        @JsonInclude(JsonInclude.Include.NON_ABSENT)
+        Optional<String> repository) {}
