@@ -8,9 +8,7 @@ import io.slipway.pipeline.timeseries.serving.Endpoint;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +30,6 @@ public final class InfluxApi implements Endpoint {
 
     /** The paths. */
     public static final Set<String> PATHS = Set.of(V1, V2, PING, QUERY);
-
-    private static final int BATCH_POINTS = 25_000;
 
     private final Store store;
     private final InstantSource clock;
@@ -81,11 +77,7 @@ public final class InfluxApi implements Endpoint {
             return error(request, 400, "precision is '" + unit + "', expected ns, us, ms, s, m or h");
         }
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(request.unpackedBody()))
-                    .toString();
-            return write(request, text, precision.get());
+            return write(request, request.unpackedBody(), precision.get());
         } catch (CharacterCodingException e) {
             return error(request, 400, "the body is not UTF-8");
         } catch (Request.TooLongException e) {
@@ -97,12 +89,12 @@ public final class InfluxApi implements Endpoint {
         }
     }
 
-    private Response write(Request request, String text, Precision precision) {
+    private Response write(Request request, byte[] body, Precision precision) throws IOException {
         var writer = new PointWriter(store);
         List<Point> batch = new ArrayList<>();
-        var lines = new LineProtocol(text, precision, clock.millis(), points -> {
+        var lines = new LineProtocol(body, precision, clock.millis(), points -> {
             batch.addAll(points);
-            if (batch.size() >= BATCH_POINTS) {
+            if (batch.size() >= PointWriter.BATCH_POINTS) {
                 flush(writer, batch);
             }
         });

@@ -3,8 +3,13 @@ package io.slipway.pipeline.timeseries.influx;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class LineProtocol {
     private static final int MAX_PROBLEMS = 20;
 
+    /** Has a character for each byte of UTF-8, so that one umlaut does not double the size of a large body. */
     private final String text;
+
     private final Precision precision;
     private final long nowMs;
     private final Consumer<List<Point>> points;
@@ -40,9 +47,13 @@ final class LineProtocol {
     /**
      * @param nowMs the time of lines without one
      * @param points gets the points of each line
+     * @throws IOException if the body is not UTF-8
      */
-    LineProtocol(String text, Precision precision, long nowMs, Consumer<List<Point>> points) {
-        this.text = text;
+    LineProtocol(byte[] body, Precision precision, long nowMs, Consumer<List<Point>> points) throws IOException {
+        try (var decoded = new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8.newDecoder())) {
+            decoded.transferTo(Writer.nullWriter());
+        }
+        this.text = new String(body, StandardCharsets.ISO_8859_1);
         this.precision = precision;
         this.nowMs = nowMs;
         this.points = points;
@@ -171,7 +182,16 @@ final class LineProtocol {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the " + what + of + " is empty");
         }
-        return name.toString();
+        return decoded(name.toString());
+    }
+
+    private static String decoded(String part) {
+        for (int i = 0; i < part.length(); i++) {
+            if (part.charAt(i) > Byte.MAX_VALUE) {
+                return new String(part.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+            }
+        }
+        return part;
     }
 
     /** Returns the fields that can be stored. */
@@ -211,7 +231,7 @@ final class LineProtocol {
         while (!isAtEnd() && text.charAt(at) != ',' && text.charAt(at) != ' ') {
             at++;
         }
-        String token = text.substring(from, at);
+        String token = decoded(text.substring(from, at));
         switch (token) {
             case "t", "T", "true", "True", "TRUE" -> {
                 return Value.of(1);
@@ -249,7 +269,7 @@ final class LineProtocol {
         while (!isAtEnd()) {
             at++;
         }
-        String token = text.substring(from, at).strip();
+        String token = decoded(text.substring(from, at)).strip();
         if (!isPlain(token, false)) {
             throw new IllegalArgumentException("the timestamp is '" + token + "', expected a whole number");
         }

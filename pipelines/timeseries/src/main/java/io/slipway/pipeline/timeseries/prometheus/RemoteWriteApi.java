@@ -23,7 +23,6 @@ public final class RemoteWriteApi implements Endpoint {
     public static final String PATH = "/api/v1/write";
 
     private static final String VERSION_2 = "io.prometheus.write.v2";
-    private static final int BATCH_POINTS = 25_000;
 
     private final Store store;
     private final LongAdder written;
@@ -63,7 +62,7 @@ public final class RemoteWriteApi implements Endpoint {
         var content = new WriteMessage((points, ended) -> {
             batch.addAll(points);
             ends.addAll(ended);
-            if (batch.size() + ends.size() >= BATCH_POINTS) {
+            if (batch.size() + ends.size() >= PointWriter.BATCH_POINTS) {
                 flush(writer, batch, ends);
             }
         });

@@ -5,6 +5,7 @@ import com.google.protobuf.WireFormat;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.query.PointWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class WriteMessage {
     private final BiConsumer<List<Point>, List<Point>> points;
     private final List<String> problems = new ArrayList<>();
 
-    /** @param points gets the points and the ends of each series */
+    /** @param points gets the points and the ends of each series, those of a long one in parts */
     WriteMessage(BiConsumer<List<Point>, List<Point>> points) {
         this.points = points;
     }
@@ -112,7 +113,7 @@ final class WriteMessage {
         }
         Tags tags = Tags.of(labels);
         List<Point> ends = new ArrayList<>();
-        List<Point> valid = new ArrayList<>(samples.size());
+        List<Point> valid = new ArrayList<>();
         try {
             if (metric == null) {
                 throw new IllegalArgumentException("label " + NAME + " is missing");
@@ -122,6 +123,11 @@ final class WriteMessage {
                     valid.add(new Point(metric, tags, sample.atMs(), Value.of(sample.value())));
                 } else {
                     ends.add(new Point(metric, tags, sample.atMs(), Value.of(0)));
+                }
+                if (valid.size() + ends.size() == PointWriter.BATCH_POINTS) {
+                    points.accept(valid, ends);
+                    valid = new ArrayList<>();
+                    ends = new ArrayList<>();
                 }
             }
         } catch (IllegalArgumentException e) {

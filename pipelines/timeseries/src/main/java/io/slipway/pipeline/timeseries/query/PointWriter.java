@@ -23,6 +23,9 @@ import java.util.function.Function;
 
 /** Writes the points of one request. Not thread-safe. */
 public final class PointWriter {
+    /** How many points of a request are kept in memory at a time. */
+    public static final int BATCH_POINTS = 25_000;
+
     private final Store store;
     private final Map<String, Set<Bucket>> uncorrected = new HashMap<>();
 

@@ -13,7 +13,6 @@ import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.MetricQuery;
 import io.slipway.pipeline.timeseries.aggregation.MetricResult;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
-import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -61,7 +60,7 @@ public final class QueryApi implements Endpoint {
     }
 
     /** An invalid request, with the body of its response. */
-    private static final class RequestException extends RuntimeException {
+    static final class RequestException extends RuntimeException {
         private final int status;
         private final List<String> errors;
 
@@ -160,12 +159,15 @@ public final class QueryApi implements Endpoint {
     }
 
     private Response write(Request request) {
-        WriteRequest submission = WriteRequest.parse(json(request));
-        List<Point> points = submission.points();
-        new PointWriter(store).write(points);
-        pointsWritten.add(points.size());
-        if (!submission.problems().isEmpty()) {
-            throw new RequestException(400, submission.problems());
+        var writer = new PointWriter(store);
+        List<String> problems = read(
+                request,
+                body -> WriteRequest.read(body, points -> {
+                    writer.write(points);
+                    pointsWritten.add(points.size());
+                }));
+        if (!problems.isEmpty()) {
+            throw new RequestException(400, problems);
         }
         return Response.empty(204);
     }
@@ -259,12 +261,20 @@ public final class QueryApi implements Endpoint {
     }
 
     private static JsonNode json(Request request) {
+        JsonNode json = read(request, JSON::readTree);
+        if (json.isMissingNode()) {
+            throw new RequestException(400, List.of("Invalid json. No content due to end of input."));
+        }
+        return json;
+    }
+
+    private interface BodyReader<T> {
+        T read(byte[] body) throws IOException;
+    }
+
+    private static <T> T read(Request request, BodyReader<T> reader) {
         try {
-            JsonNode json = JSON.readTree(request.unpackedBody());
-            if (json.isMissingNode()) {
-                throw new RequestException(400, List.of("Invalid json. No content due to end of input."));
-            }
-            return json;
+            return reader.read(request.unpackedBody());
         } catch (JsonProcessingException e) {
             throw new RequestException(
                     400,

@@ -25,6 +25,9 @@ final class Exchange {
     private final org.eclipse.jetty.server.Response response;
     private final InputStream in;
     private final String path;
+    /** The part of the body that {@link #isLarge} has read. */
+    private byte[] head = {};
+
     private boolean watchable;
     private boolean droppedInput;
 
@@ -59,10 +62,19 @@ final class Exchange {
         return request.getConnectionMetaData().getConnection().getEndPoint();
     }
 
+    /** Whether the body is {@link BodySize large}. Reads no more of it than a small one has. Call it once. */
+    boolean isLarge() throws IOException {
+        if (request.getLength() > BodySize.SMALL) {
+            return true;
+        }
+        head = in.readNBytes(BodySize.SMALL + 1);
+        return BodySize.isLarge(path, head);
+    }
+
     /** Reads the whole request. Returns null if its body is longer than {@link WebServer#MAX_BODY}. */
     @Nullable
     Request read() throws IOException {
-        byte[] body = in.readNBytes(WebServer.MAX_BODY + 1);
+        byte[] body = readBody();
         if (body.length > WebServer.MAX_BODY) {
             return null;
         }
@@ -96,10 +108,25 @@ final class Exchange {
         }
     }
 
+    private byte[] readBody() throws IOException {
+        byte[] rest = in.readNBytes(WebServer.MAX_BODY + 1 - head.length);
+        if (head.length == 0 || rest.length == 0) {
+            return rest.length == 0 ? head : rest;
+        }
+        return ByteBuffer.allocate(head.length + rest.length)
+                .put(head)
+                .put(rest)
+                .array();
+    }
+
+    /** A client that is still sending would see a broken connection instead of the answer. */
+    void skipBody() throws IOException {
+        in.transferTo(OutputStream.nullOutputStream());
+    }
+
     /** Sends the answer to a request whose body may not have been read. */
     void refuse(Response answer) throws IOException {
-        // A client that is still sending would see a broken connection instead of the answer.
-        in.transferTo(OutputStream.nullOutputStream());
+        skipBody();
         send(answer);
     }
 

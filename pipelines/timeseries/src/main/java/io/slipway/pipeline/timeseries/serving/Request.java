@@ -73,7 +73,7 @@ public record Request(
      * @throws TooLongException if it is too long
      */
     public byte[] unpackedBody() throws IOException {
-        if (body.length < 2 || (body[0] & 0xFF) != 0x1F || (body[1] & 0xFF) != 0x8B) {
+        if (!BodySize.isGzip(body)) {
             return body;
         }
         try (var unpacked = new GZIPInputStream(new ByteArrayInputStream(body))) {

@@ -65,6 +65,9 @@ public final class WebServer implements AutoCloseable {
     private final Endpoint endpoint;
     private final Lane writes = new Lane(8, 56);
     private final Lane bulk = new Lane(8, 120);
+    /** Those that wait keep their places in the other lanes, so they are few. */
+    private final Lane largeBodies =
+            new Lane(BodySize.largeAtOnce(Runtime.getRuntime().maxMemory()), 3);
 
     private WebServer(
             Address address,
@@ -175,9 +178,25 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private static Response respond(Exchange exchange, Endpoint endpoint) throws IOException {
+    private Response respond(Exchange exchange, Endpoint endpoint) throws IOException {
+        if (!exchange.isLarge()) {
+            return readAndRespond(exchange, endpoint);
+        }
+        if (!largeBodies.enter(() -> {})) {
+            exchange.skipBody();
+            return busy(exchange);
+        }
+        try {
+            return readAndRespond(exchange, endpoint);
+        } finally {
+            largeBodies.leave();
+        }
+    }
+
+    private static Response readAndRespond(Exchange exchange, Endpoint endpoint) throws IOException {
         Request request = exchange.read();
         if (request == null) {
+            exchange.skipBody();
             return Response.error(
                     413, "the body is longer than " + MAX_BODY + " bytes; split it into several requests");
         }

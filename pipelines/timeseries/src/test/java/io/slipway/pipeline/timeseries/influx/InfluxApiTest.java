@@ -60,6 +60,12 @@ class InfluxApiTest {
     }
 
     @Test
+    void keepsNamesBeyondAscii() throws IOException {
+        assertThat(write("wärme,ort=東京 grad°=1 1\nm v=½")).contains("line 2: field v is '½'");
+        assertThat(points()).containsExactly("wärme.grad°{ort=東京} 1000 1");
+    }
+
+    @Test
     void storesNumbersAndBooleans() throws IOException {
         assertThat(write("# a comment\n"
                         + "cpu,host=a\\ b,dc=x\\,y\\=z usage=0.5,cores=4i,up=true,text=\"a, \\\"b\\\" \nc=1\" 100\r\n"

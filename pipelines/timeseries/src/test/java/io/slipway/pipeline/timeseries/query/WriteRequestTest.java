@@ -1,12 +1,15 @@
 package io.slipway.pipeline.timeseries.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,12 +32,12 @@ class WriteRequestTest {
                         new Point("m", TAGS, 6, Value.of(2.5)),
                         new Point("m", TAGS, 7, Value.of(3)),
                         new Point("n", Tags.of(Map.of("a", "5")), -5, Value.of(1e300)));
-        assertThat(parse("[]")).isEqualTo(new WriteRequest(java.util.List.of(), java.util.List.of()));
+        assertThat(parse("[]")).isEqualTo(new Result(List.of(), List.of()));
     }
 
     @Test
     void keepsValidMetricsOfAPartlyInvalidRequest() throws IOException {
-        WriteRequest submission = parse(
+        Result submission = parse(
                 "[{'name':'m','timestamp':5,'value':1,'tags':{'a':'b'}},"
                         + "{'name':'n','timestamp':5,'value':1,'tags':{}},{'name':'o','timestamp':5,'value':1,'tags':{'a':''}}]");
 
@@ -66,13 +69,34 @@ class WriteRequestTest {
                         + " points never expire; remove it."
             })
     void reportsProblems(String metric, String problem) throws IOException {
-        WriteRequest submission = parse(metric);
+        Result submission = parse(metric);
 
         assertThat(submission.points()).isEmpty();
         assertThat(submission.problems()).containsExactly(problem);
     }
 
-    private static WriteRequest parse(String json) throws IOException {
-        return WriteRequest.parse(new JsonMapper().readTree(json.replace('\'', '"')));
+    @Test
+    void passesManyPointsOnInBatchesButOnlyIfAllIsJson() throws IOException {
+        String json = "[[1],7,{'datapoints':[[1,1]]},{'datapoints':[" + "[1,2],".repeat(PointWriter.BATCH_POINTS)
+                + "null,[3,4]],'other':[[5,6]],'name':'m','tags':{'a':'b'}}]";
+        List<Integer> sizes = new ArrayList<>();
+
+        assertThatThrownBy(() -> WriteRequest.read(bytes(json.replace("}}]", "}}")), batch -> sizes.add(batch.size())))
+                .isInstanceOf(IOException.class);
+        assertThat(WriteRequest.read(bytes(json), batch -> sizes.add(batch.size())))
+                .hasSize(4)
+                .endsWith("metric[3](name=m).datapoints[25000].timestamp may not be null.");
+        assertThat(sizes).containsExactly(PointWriter.BATCH_POINTS, 1);
+    }
+
+    private record Result(List<Point> points, List<String> problems) {}
+
+    private static byte[] bytes(String json) {
+        return json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static Result parse(String json) throws IOException {
+        List<Point> points = new ArrayList<>();
+        return new Result(points, WriteRequest.read(bytes(json), points::addAll));
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.testing.Await;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xerial.snappy.Snappy;
 
 class WebServerTest {
     private final ProgramStatus status = new ProgramStatus("test", InstantSource.system());
@@ -158,5 +162,41 @@ class WebServerTest {
         Await.until(
                 "the others are stored",
                 () -> writes.stream().filter(one -> one.getNow(0) == 204).count() == 64);
+    }
+
+    private CompletableFuture<Integer> post(String path, byte[] body) {
+        return HttpClient.newHttpClient()
+                .sendAsync(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
+                                .POST(HttpRequest.BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain", "gzip", "snappy"})
+    void admitsFewLargeBodiesAndStillSmallOnes(String form) throws Exception {
+        byte[] plain = new byte[BodySize.SMALL + 1];
+        var packed = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(packed)) {
+            gzip.write(plain);
+        }
+        byte[] body =
+                form.equals("gzip") ? packed.toByteArray() : form.equals("snappy") ? Snappy.compress(plain) : plain;
+        int admitted = BodySize.largeAtOnce(Runtime.getRuntime().maxMemory()) + 3;
+        List<CompletableFuture<Integer>> writes = Stream.generate(() -> post("/api/v1/write", body))
+                .limit(admitted + 2)
+                .toList();
+        try {
+            Await.until(
+                    "two are refused",
+                    () -> writes.stream().filter(one -> one.getNow(0) == 503).count() == 2);
+            assertThat(post("/write", new byte[BodySize.SMALL]).join()).isEqualTo(200);
+        } finally {
+            stored.complete(Response.empty(204));
+        }
+        assertThat(writes.stream().map(CompletableFuture::join).filter(code -> code == 204))
+                .hasSize(admitted);
     }
 }

@@ -1,0 +1,65 @@
+package io.slipway.pipeline.timeseries.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The program has the package's default heap. */
+@ExtendWith(Servers.Extension.class)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+class LargeWritesTest {
+    private static final long START_MS = 1_700_000_000_000L;
+    private static final int LINES = 600_000;
+    private static final int PAIRS = 1_500_000;
+
+    private static String joined(int count, String separator, IntFunction<String> item) {
+        return IntStream.range(0, count).mapToObj(item).collect(Collectors.joining(separator));
+    }
+
+    private static String lines(String site) {
+        return joined(LINES, "\n", i -> "bulk,site=" + site + ",city=東京 value=1.125 " + (START_MS + i));
+    }
+
+    private static CompletableFuture<Integer> post(ProgramProcess query, String path, String body) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(query.http().root() + path))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode);
+    }
+
+    @Test
+    void storesThreeBodiesOf30MegabytesThatArriveTogether(Servers servers, @TempDir Path folder) {
+        String json = "{\"datapoints\":[" + joined(PAIRS, ",", i -> "[" + (START_MS + i) + ",1.5]")
+                + "],\"name\":\"bulk\",\"tags\":{\"site\":\"c\"}}";
+        try (Pipeline pipeline =
+                new Pipeline(folder, "large", "", servers.cassandra().address()).withTables()) {
+            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+            List<CompletableFuture<Integer>> writes = List.of(
+                    post(query, "/write?precision=ms", lines("a")),
+                    post(query, "/write?precision=ms", lines("b")),
+                    post(query, "/api/v1/datapoints", json));
+
+            assertThat(writes.stream().map(CompletableFuture::join)).containsOnly(204);
+            assertThat(Pipeline.counts(query, "bulk", "site"))
+                    .isEqualTo(Map.of("a", (long) LINES, "b", (long) LINES, "c", (long) PAIRS));
+        }
+    }
+}
