@@ -105,6 +105,7 @@
         <version.errorprone>2.42.0</version.errorprone>
         <version.nullaway>0.14.3</version.nullaway>
         <!-- The last line of releases that runs the classes which Mesos has generated. -->
+        <opentelemetry.version>1.68.0</opentelemetry.version>
         <protobuf.version>3.25.5</protobuf.version>
         <version.aws>2.59.7</version.aws>
         <playwright.version>1.64.0</playwright.version>

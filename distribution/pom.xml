@@ -119,6 +119,11 @@
                                     <version>1.8</version>
                                 </artifactItem>
                                 <artifactItem>
+                                    <groupId>io.opentelemetry.proto</groupId>
+                                    <artifactId>opentelemetry-proto</artifactId>
+                                    <version>1.3.2-alpha</version>
+                                </artifactItem>
+                                <artifactItem>
                                     <groupId>org.shredzone.acme4j</groupId>
                                     <artifactId>acme4j-client</artifactId>
                                     <version>3.5.1</version>

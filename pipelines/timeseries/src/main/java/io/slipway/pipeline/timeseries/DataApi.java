@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.export.ExportApi;
 import io.slipway.pipeline.timeseries.influx.InfluxApi;
 import io.slipway.pipeline.timeseries.loading.FilesApi;
+import io.slipway.pipeline.timeseries.otlp.OtlpApi;
 import io.slipway.pipeline.timeseries.prometheus.PrometheusApi;
 import io.slipway.pipeline.timeseries.prometheus.RemoteReadApi;
 import io.slipway.pipeline.timeseries.prometheus.RemoteWriteApi;
@@ -28,6 +29,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     private final FilesApi files;
     private final ExportApi export;
     private final InfluxApi influx;
+    private final OtlpApi otlp;
     private final RemoteReadApi remoteRead;
     private final RemoteWriteApi remoteWrite;
     private final PrometheusApi prometheus;
@@ -48,6 +50,7 @@ final class DataApi implements Endpoint, AutoCloseable {
         files = new FilesApi(store, clock, folder);
         export = new ExportApi(store);
         influx = new InfluxApi(store, clock, received);
+        otlp = new OtlpApi(store, received);
         remoteRead = new RemoteReadApi(store, maxPoints);
         remoteWrite = new RemoteWriteApi(store, received);
         prometheus = new PrometheusApi(store, clock, maxPoints);
@@ -64,6 +67,9 @@ final class DataApi implements Endpoint, AutoCloseable {
         }
         if (InfluxApi.PATHS.contains(path)) {
             return influx.respond(request);
+        }
+        if (OtlpApi.PATHS.contains(path)) {
+            return otlp.respond(request);
         }
         if (PrometheusApi.serves(path)) {
             return prometheus.respond(request);

@@ -2,7 +2,7 @@ package io.slipway.pipeline.timeseries.serving;
 
 /** The kinds of requests. Each has places of its own, so that one cannot hold up the others. */
 enum Kind {
-    /** Points in the protocols of Prometheus, InfluxDB and KairosDB. */
+    /** Points in the protocols of Prometheus, InfluxDB, OpenTelemetry and KairosDB. */
     WRITE,
     /** Exports, loads, deletions and changes of layouts, which take as long as they need. */
     BULK,
@@ -10,7 +10,7 @@ enum Kind {
     QUERY;
 
     static Kind of(String method, String path) {
-        if (path.endsWith("/write") || path.endsWith("/datapoints")) {
+        if (path.endsWith("/write") || path.endsWith("/datapoints") || path.endsWith("/v1/metrics")) {
             return WRITE;
         }
         boolean bulk = method.equals("DELETE")

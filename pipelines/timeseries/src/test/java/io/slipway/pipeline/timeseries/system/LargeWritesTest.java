@@ -2,6 +2,8 @@ package io.slipway.pipeline.timeseries.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
@@ -9,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +40,29 @@ class LargeWritesTest {
     }
 
     private static CompletableFuture<Integer> post(ProgramProcess query, String path, String body) {
+        return post(query, path, "text/plain", body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static byte[] otlp() {
+        var request = ExportMetricsServiceRequest.newBuilder();
+        var gauge = request.addResourceMetricsBuilder()
+                .addScopeMetricsBuilder()
+                .addMetricsBuilder()
+                .setName("bulk")
+                .getGaugeBuilder();
+        NumberDataPoint.Builder point = NumberDataPoint.newBuilder().setAsDouble(1.5);
+        point.addAttributesBuilder().setKey("site").getValueBuilder().setStringValue("d");
+        point.addAttributesBuilder().setKey("city").getValueBuilder().setStringValue("Hamburg");
+        for (int i = 0; i < LINES; i++) {
+            gauge.addDataPoints(point.setTimeUnixNano((START_MS + i) * 1_000_000));
+        }
+        return request.build().toByteArray();
+    }
+
+    private static CompletableFuture<Integer> post(ProgramProcess query, String path, String type, byte[] body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(query.http().root() + path))
-                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .header("Content-Type", type)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
                 .build();
         return HttpClient.newHttpClient()
                 .sendAsync(request, HttpResponse.BodyHandlers.discarding())
@@ -46,7 +70,7 @@ class LargeWritesTest {
     }
 
     @Test
-    void storesThreeBodiesOf30MegabytesThatArriveTogether(Servers servers, @TempDir Path folder) {
+    void storesFourBodiesOf30MegabytesThatArriveTogether(Servers servers, @TempDir Path folder) {
         String json = "{\"datapoints\":[" + joined(PAIRS, ",", i -> "[" + (START_MS + i) + ",1.5]")
                 + "],\"name\":\"bulk\",\"tags\":{\"site\":\"c\"}}";
         try (Pipeline pipeline =
@@ -55,11 +79,12 @@ class LargeWritesTest {
             List<CompletableFuture<Integer>> writes = List.of(
                     post(query, "/write?precision=ms", lines("a")),
                     post(query, "/write?precision=ms", lines("b")),
-                    post(query, "/api/v1/datapoints", json));
+                    post(query, "/api/v1/datapoints", json),
+                    post(query, "/v1/metrics", "application/x-protobuf", otlp()));
 
-            assertThat(writes.stream().map(CompletableFuture::join)).containsOnly(204);
+            assertThat(writes.stream().map(CompletableFuture::join)).containsExactly(204, 204, 204, 200);
             assertThat(Pipeline.counts(query, "bulk", "site"))
-                    .isEqualTo(Map.of("a", (long) LINES, "b", (long) LINES, "c", (long) PAIRS));
+                    .isEqualTo(Map.of("a", (long) LINES, "b", (long) LINES, "c", (long) PAIRS, "d", (long) LINES));
         }
     }
 }

@@ -53,7 +53,7 @@ public record Recording(
         return record;
     }
 
-    /** Two repositories whose folders have one name would prune each other's objects. A person's run keeps the owner. */
+    /** Two repositories with one folder would prune each other's objects. A person's run keeps the owner. */
     private Optional<String> repository(Optional<Folder> old) {
         Optional<String> owner =
                 old.flatMap(folder -> folder.applied().repository()).filter(any -> !change.takeOver());

@@ -1,0 +1,154 @@
+package io.slipway.pipeline.timeseries.otlp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporter;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
+import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
+import io.opentelemetry.sdk.resources.Resource;
+import io.slipway.pipeline.timeseries.serving.ProgramStatus;
+import io.slipway.pipeline.timeseries.serving.Request;
+import io.slipway.pipeline.timeseries.serving.Response;
+import io.slipway.pipeline.timeseries.serving.WebServer;
+import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OtlpApiTest {
+    private static final String PROTOBUF = "application/x-protobuf";
+
+    private final MemoryStore store = new MemoryStore();
+    private final OtlpApi api = new OtlpApi(store, new LongAdder());
+
+    private Set<String> points() {
+        var points = new TreeSet<String>();
+        for (String metric : store.metricNames()) {
+            store.read(
+                    metric,
+                    1,
+                    Long.MAX_VALUE / 2,
+                    tags -> true,
+                    (series, detail, atMs, value) -> points.add(metric + "{" + series + "} " + value));
+        }
+        return points;
+    }
+
+    private Response post(String type, byte[] body) {
+        return api.respond(new Request("POST", "/v1/metrics", Map.of(), body, type, Map.of()));
+    }
+
+    private ExportMetricsServiceResponse export(String metrics) throws IOException {
+        var request = ExportMetricsServiceRequest.newBuilder();
+        request.addResourceMetricsBuilder().addScopeMetrics(TextFormat.parse(metrics, ScopeMetrics.class));
+        var out = new ByteArrayOutputStream();
+        post(PROTOBUF, request.build().toByteArray()).body().writeTo(out);
+        return ExportMetricsServiceResponse.parseFrom(out.toByteArray());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip"})
+    void storesWhatTheJavaSdkSends(String compression) {
+        var address = new WebServer.Address("127.0.0.1", 0, List.of());
+        try (WebServer server =
+                        WebServer.start(address, new ProgramStatus("test", InstantSource.system()), Map::of, api);
+                SdkMeterProvider sdk = SdkMeterProvider.builder()
+                        .setResource(Resource.builder()
+                                .put("service.name", "shop")
+                                .put("process.command_line", "run --password x")
+                                .build())
+                        .registerMetricReader(PeriodicMetricReader.create(OtlpHttpMetricExporter.builder()
+                                .setEndpoint("http://127.0.0.1:" + server.port() + "/v1/metrics")
+                                .setCompression(compression)
+                                .build()))
+                        .build()) {
+            Meter meter = sdk.get("cart");
+            meter.counterBuilder("orders")
+                    .build()
+                    .add(
+                            9_007_199_254_740_993L,
+                            io.opentelemetry.api.common.Attributes.of(AttributeKey.booleanKey("paid"), true));
+            meter.gaugeBuilder("load").build().set(0.25);
+            var duration = meter.histogramBuilder("http.duration")
+                    .setExplicitBucketBoundariesAdvice(List.of(0.5, 10.0))
+                    .build();
+            List.of(0.25, 2.0, 4.0, 50.0).forEach(duration::record);
+        }
+
+        String tags = "otel.scope.name=cart,service.name=shop} ";
+        assertThat(points())
+                .containsExactly(
+                        "http.duration_bucket{le=+Inf," + tags + 4,
+                        "http.duration_bucket{le=0.5," + tags + 1,
+                        "http.duration_bucket{le=10," + tags + 3,
+                        "http.duration_count{" + tags + 4,
+                        "http.duration_sum{" + tags + 56.25,
+                        "load{" + tags + 0.25,
+                        "orders{otel.scope.name=cart,paid=true,service.name=shop} 9007199254740993");
+    }
+
+    @Test
+    void storesWhatItCanAndNamesTheRest() throws IOException {
+        ExportMetricsServiceResponse answer = export("""
+                metrics {name: "sent" sum {aggregation_temporality: AGGREGATION_TEMPORALITY_DELTA
+                  data_points {time_unix_nano: 1000000 as_int: 3} data_points {as_int: 4}}}
+                metrics {name: "gone" gauge {data_points {time_unix_nano: 1000000 flags: 1}
+                  data_points {time_unix_nano: 2000000 as_double: nan} data_points {time_unix_nano: 3000000}}}
+                metrics {name: "wait" summary {data_points {time_unix_nano: 1000000 count: 2 sum: 1.5
+                  quantile_values {quantile: 0.99 value: 1.25}}}}
+                metrics {name: "size" exponential_histogram {data_points {time_unix_nano: 1000000 count: 7}}}
+                metrics {name: "odd" histogram {data_points {time_unix_nano: 1000000 explicit_bounds: 1 bucket_counts: 1}}}
+                """);
+
+        assertThat(points())
+                .containsExactly(
+                        "sent{temporality=delta} 3",
+                        "size_count{source=otlp} 7",
+                        "wait_count{source=otlp} 2",
+                        "wait_sum{source=otlp} 1.5",
+                        "wait{quantile=0.99,source=otlp} 1.25");
+        assertThat(answer.getPartialSuccess().getRejectedDataPoints()).isEqualTo(3);
+        assertThat(answer.getPartialSuccess().getErrorMessage())
+                .contains(
+                        "sent: a data point has no time",
+                        "gone: a data point has no value",
+                        "size: only count",
+                        "odd: a histogram");
+    }
+
+    @Test
+    void storesEachPointOfSeveralBatches() throws IOException {
+        StringBuilder points = new StringBuilder();
+        for (int i = 1; i <= 5_001; i++) {
+            points.append("data_points {time_unix_nano: ")
+                    .append(i)
+                    .append("000000 as_int: ")
+                    .append(i)
+                    .append("} ");
+        }
+
+        assertThat(export("metrics {name: 'many' gauge {" + points + "}}").hasPartialSuccess())
+                .isFalse();
+        assertThat(points()).hasSize(5_001);
+    }
+
+    @Test
+    void refusesOtherBodies() {
+        assertThat(post("application/json", new byte[] {'{', '}'}).status()).isEqualTo(415);
+        assertThat(post(PROTOBUF, new byte[] {10, 9, 1}).status()).isEqualTo(400);
+    }
+}
