@@ -1,6 +1,5 @@
 package io.slipway.folders.ledger;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,5 +17,4 @@ public record Stamp(
         Optional<String> buildUrl,
 
         @Since(level = 4, feature = "a folder that belongs to a repository")
-        @JsonInclude(JsonInclude.Include.NON_ABSENT)
         Optional<String> repository) {}
