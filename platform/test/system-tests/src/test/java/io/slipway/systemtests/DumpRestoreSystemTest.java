@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -150,7 +151,7 @@ class DumpRestoreSystemTest {
         assertThat(Stream.of("late", "plain", "replicas", "reader"))
                 .allMatch(name -> slipway.running(name).isEmpty());
         assertThat(List.of(starts("late"), starts("plain"), starts("reader"))).containsOnly(1L);
-        assertThat(starts("replicas")).isGreaterThan(before);
+        Await.value("another start, after the backoff", SOON, () -> starts("replicas") > before ? true : null);
 
         Files.createFile(folder.resolve("open"));
         deploy(app("late", OWN, RESTORE));
