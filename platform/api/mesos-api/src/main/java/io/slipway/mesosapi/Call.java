@@ -137,7 +137,7 @@ public sealed interface Call {
 
     /**
      * Says which of its {@linkplain io.slipway.resources.Traits.Claim claims} the framework still needs. The others end
-     * as soon as no task uses them; that deletes no data.
+     * as soon as no task uses them; that deletes no data. Claims that it makes later stay until its next such call.
      *
      * @param names claims that stay as a whole
      * @param volumes ids of volumes that stay, without the other resources of their claim

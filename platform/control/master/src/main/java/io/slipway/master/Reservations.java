@@ -71,6 +71,7 @@ final class Reservations {
             Holder holder = new Holder(framework.id().value(), role);
             state.allocator.release(holder, agent.id().value(), exchange.from());
             apply(agent, conversion, exchange);
+            needed.computeIfPresent(framework.id(), (id, earlier) -> withClaims(earlier, exchange.to()));
             state.allocator.charge(holder, agent.id().value(), exchange.to());
             left.computeIfPresent(
                     role, (unused, free) -> free.minus(exchange.from()).plus(exchange.to()));
@@ -78,6 +79,15 @@ final class Reservations {
         } catch (IllegalArgumentException e) {
             refuse(framework, conversion, agent.id(), String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A framework's last word says nothing about claims that it makes later, so these stay until its next one. */
+    private static Call.KeepClaims withClaims(Call.KeepClaims earlier, Resources made) {
+        Set<String> names = new HashSet<>(earlier.names());
+        made.entries().stream()
+                .flatMap(resource -> Stream.ofNullable(resource.traits().claim()))
+                .forEach(claim -> names.add(claim.name()));
+        return new Call.KeepClaims(names, earlier.volumes());
     }
 
     /** The role whose offers have what the exchange takes, and can have what it gives. */

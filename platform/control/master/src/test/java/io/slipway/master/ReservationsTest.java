@@ -246,4 +246,17 @@ class ReservationsTest {
         framework.call(new Call.KeepClaims(Set.of("v web"), Set.of()));
         assertThat(total()).isEqualTo(ALL);
     }
+
+    @Test
+    void whatAFrameworkSaidBeforeAClaimDoesNotEndIt() {
+        framework.call(new Call.KeepClaims(Set.of(), Set.of()));
+        Traits.Claim claim = new Traits.Claim(framework.id().value(), "db", "one");
+        Resources cpus = Resources.parse("cpus:1").map(one -> one.with(Traits.NONE.withClaim(claim)));
+        accept(new Conversion(Conversion.Type.RESERVE, cpus));
+
+        bench.time.advance(Duration.ofSeconds(2));
+        assertThat(total().contains(cpus)).isTrue();
+        framework.call(new Call.KeepClaims(Set.of(), Set.of()));
+        assertThat(total()).isEqualTo(ALL);
+    }
 }

@@ -44,6 +44,9 @@ public final class MasterResync {
 
     private long subscription;
 
+    /** Whether a launch may have made a claim since the master was told. It keeps that until it is told again. */
+    private boolean mayHaveClaimed;
+
     /** Makes a decision; completes when its records are durable. */
     public interface Decider {
         CompletableFuture<Integer> decide(Function<DecisionBuilder, Decision<Entry, Effect, Integer>> decider);
@@ -90,6 +93,7 @@ public final class MasterResync {
     /** The master sent a status update for this task. */
     public void statusReceived(InstanceId.Ref task) {
         taskReconciler.answered(task);
+        mayHaveClaimed |= core.volumes().iterator().hasNext();
     }
 
     /** Repeats all kills of tasks that have not ended. {@link TaskKiller#send} leaves out those that it delays. */
@@ -117,7 +121,8 @@ public final class MasterResync {
         EventLoop.Timer unused = loop.schedule(CLAIMS_INTERVAL, () -> {
             if (started == subscription) {
                 Call.KeepClaims needed = Claims.needed(core.volumes(), core::runSpec, core::instances);
-                if (!needed.equals(told)) {
+                if (mayHaveClaimed || !needed.equals(told)) {
+                    mayHaveClaimed = false;
                     CompletableFuture<Integer> unusedSent = send(List.of(needed));
                 }
                 keepClaims(started, needed);
