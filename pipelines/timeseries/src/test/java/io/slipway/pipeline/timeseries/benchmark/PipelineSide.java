@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
 import io.slipway.pipeline.timeseries.testing.ChildProcess;
+import io.slipway.pipeline.timeseries.testing.KafkaServer;
 import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Ports;
@@ -32,9 +33,13 @@ import javax.management.remote.JMXServiceURL;
 final class PipelineSide extends Side {
     private static final String KEYSPACE = "timeseries";
 
+    /** Of the packages cassandra and kafka. */
+    private static final int DEFAULT_HEAP_MB = 256;
+
     private final int schemaPort = Ports.free();
     private final int jmxPort = Ports.free();
     private final Path folder;
+    private final CassandraServer cassandra;
 
     /** What {@code nodetool flush} and {@code compact} call. */
     public interface StorageService {
@@ -43,22 +48,28 @@ final class PipelineSide extends Side {
         void forceKeyspaceCompaction(boolean split, String keyspace, String... tables);
     }
 
-    PipelineSide(Path folder, String storage, int cassandraHeapMb) throws IOException {
+    /** @param ofSchema the settings that differ from the defaults */
+    PipelineSide(Path folder, Map<String, String> ofSchema, int cassandraHeapMb) throws IOException {
         this.folder = folder;
-        var cassandra = new CassandraServer(folder.resolve("cassandra"), cassandraHeapMb)
+        cassandra = new CassandraServer(folder.resolve("cassandra"), cassandraHeapMb)
                 .withJmx(jmxPort)
                 .start();
         processes.put("cassandra", cassandra.process());
-        start(
-                "Schema",
-                schemaPort,
-                cassandra,
-                Map.of("STORAGE", storage, "COMPACT_AFTER_SECONDS", "2", "KEEP_REPLACED_SECONDS", "0"));
-        start("Query", port, cassandra, Map.of());
+        start("Schema", schemaPort, ofSchema);
+        start("Query", port, Map.of());
     }
 
-    private void start(String program, int at, CassandraServer cassandra, Map<String, String> settings)
-            throws IOException {
+    /** All five processes of the three packages, with their default settings. */
+    static PipelineSide asInstalled(Path folder) throws IOException {
+        var kafka = new KafkaServer(folder.resolve("kafka"), DEFAULT_HEAP_MB).start();
+        var topic = Map.of("KAFKA_BOOTSTRAP_SERVERS", kafka.address(), "KAFKA_TOPIC", KEYSPACE);
+        var side = new PipelineSide(folder, topic, DEFAULT_HEAP_MB);
+        side.processes.put("kafka", kafka.process());
+        side.start("Sink", Ports.free(), topic);
+        return side;
+    }
+
+    private void start(String program, int at, Map<String, String> settings) throws IOException {
         var environment = new HashMap<>(settings);
         environment.put("PORT0", Integer.toString(at));
         environment.put("CASSANDRA_CONTACT_POINTS", cassandra.address());

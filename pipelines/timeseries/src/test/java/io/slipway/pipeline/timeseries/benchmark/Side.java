@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** One of the stores that {@link TimeseriesBenchmark} compares. Both get the same requests. */
@@ -57,30 +58,36 @@ abstract class Side implements AutoCloseable {
     /** Repeats a query for {@code time}, and until the clock of processor time has ticked 100 times. */
     Cost repeat(String path, Duration time) {
         Quiet.await();
+        return repeat(count -> path, time);
+    }
+
+    /** The same for a query that varies with its number. */
+    Cost repeat(IntFunction<String> paths, Duration time) {
         Map<String, Double> before = cpuMs();
         long nanos = 0;
         int count = 0;
         while (count < 3 || nanos < time.toNanos() || since(before, nanos, 1).cpuMs() < 1000) {
+            String path = paths.apply(count);
             nanos += timed(() -> ok(get(path)));
             count++;
         }
         return since(before, nanos, count);
     }
 
-    private Map<String, Double> cpuMs() {
+    Map<String, Double> cpuMs() {
         var used = new LinkedHashMap<String, Double>();
         processes.forEach((name, process) -> used.put(
                 name, process.handle().info().totalCpuDuration().orElseThrow().toNanos() / 1e6));
         return used;
     }
 
-    private Cost since(Map<String, Double> before, long nanos, int count) {
+    Cost since(Map<String, Double> before, long nanos, int count) {
         Map<String, Double> used = cpuMs();
         used.replaceAll((name, ms) -> (ms - before.get(name)) / count);
         return new Cost(used, nanos / 1e6 / count);
     }
 
-    private static long timed(Runnable work) {
+    static long timed(Runnable work) {
         long start = System.nanoTime();
         work.run();
         return System.nanoTime() - start;
@@ -88,13 +95,23 @@ abstract class Side implements AutoCloseable {
 
     /** The highest resident memory of each process so far, as Linux reports it. */
     Map<String, Long> peakMegabytes() throws IOException {
-        var peaks = new LinkedHashMap<String, Long>();
+        return megabytes("status", "VmHWM");
+    }
+
+    /** The present memory of each process, with its share of the pages that several have. */
+    Map<String, Long> megabytes() throws IOException {
+        return megabytes("smaps_rollup", "Pss");
+    }
+
+    private Map<String, Long> megabytes(String file, String field) throws IOException {
+        var sizes = new LinkedHashMap<String, Long>();
         for (var process : processes.entrySet()) {
-            String status = Files.readString(
-                    Path.of("/proc/" + process.getValue().handle().pid(), "status"));
-            peaks.put(process.getKey(), Long.parseLong(status.replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1")) / 1024);
+            String text = Files.readString(
+                    Path.of("/proc/" + process.getValue().handle().pid(), file));
+            String kilobytes = text.replaceAll("(?s).*\\n" + field + ":\\s*(\\d+).*", "$1");
+            sizes.put(process.getKey(), Long.parseLong(kilobytes) / 1024);
         }
-        return peaks;
+        return sizes;
     }
 
     HttpResponse<String> get(String path) {

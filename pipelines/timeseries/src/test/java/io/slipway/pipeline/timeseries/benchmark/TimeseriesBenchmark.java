@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.testing.ChildProcess;
@@ -11,8 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,24 +23,11 @@ import java.util.stream.Stream;
  * write new metrics; the last one counts.
  */
 public final class TimeseriesBenchmark {
-    private final List<Row> rows = new ArrayList<>();
+    private final Comparison table = new Comparison();
     private final Side ours;
     private final Side theirs;
     private final Readings input;
     private final Duration time;
-
-    private record Row(String name, String unit, double ours, double theirs) {
-        ObjectNode json() {
-            return new JsonMapper()
-                    .createObjectNode()
-                    .put("name", name)
-                    .put("value", ours)
-                    .put("unit", unit)
-                    .put("against", "VictoriaMetrics")
-                    .put("against_value", theirs)
-                    .put("ratio", ours / theirs);
-        }
-    }
 
     private TimeseriesBenchmark(Side ours, Side theirs, Readings input, Duration time) {
         this.ours = ours;
@@ -56,6 +40,18 @@ public final class TimeseriesBenchmark {
     public static void main(String[] arguments) throws IOException {
         var settings = new Settings(
                 Stream.of(arguments).filter(a -> !a.equals("--json")).toArray(String[]::new), Map.of());
+        System.setProperty(ChildProcess.OWN_SESSIONS, "true");
+        Path folder = Files.createTempDirectory("timeseries-benchmark-");
+        System.out.println("after a failure, the logs stay in " + folder);
+        ObjectNode result =
+                settings.text("LIVE", "").isEmpty() ? bulk(settings, folder) : LiveBenchmark.run(settings, folder);
+        if (List.of(arguments).contains("--json")) {
+            System.out.println(result);
+        }
+        PipelineBenchmark.delete(folder);
+    }
+
+    private static ObjectNode bulk(Settings settings, Path folder) throws IOException {
         Readings input = input(settings);
         String storage = settings.choice(
                 "STORAGE",
@@ -66,18 +62,12 @@ public final class TimeseriesBenchmark {
         int heapMb = settings.number("CASSANDRA_HEAP", 384, 256, 32_768);
         Duration time = Duration.ofSeconds(settings.number("SECONDS", 5, 1, 3600));
         settings.check();
-        System.setProperty(ChildProcess.OWN_SESSIONS, "true");
-        Path folder = Files.createTempDirectory("timeseries-benchmark-");
-        System.out.printf(Locale.ROOT, "%,d points; after a failure, the logs stay in %s%n", input.count(), folder);
+        System.out.printf(Locale.ROOT, "%,d points%n", input.count());
+        var hasty = Map.of("STORAGE", storage, "COMPACT_AFTER_SECONDS", "2", "KEEP_REPLACED_SECONDS", "0");
         try (var theirs = new VictoriaSide(folder);
-                var ours = new PipelineSide(folder, storage, heapMb)) {
-            var benchmark = new TimeseriesBenchmark(ours, theirs, input, time);
-            ObjectNode result = benchmark.run(warmRounds);
-            if (List.of(arguments).contains("--json")) {
-                System.out.println(result);
-            }
+                var ours = new PipelineSide(folder, hasty, heapMb)) {
+            return new TimeseriesBenchmark(ours, theirs, input, time).run(warmRounds);
         }
-        PipelineBenchmark.delete(folder);
     }
 
     private static Readings input(Settings settings) {
@@ -97,12 +87,11 @@ public final class TimeseriesBenchmark {
 
     /** Returns the size on disk, with all figures in {@code rows}. */
     private ObjectNode run(int warmRounds) throws IOException {
-        System.out.printf("%-46s %12s %16s %7s%n", "", "pipeline", "VictoriaMetrics", "ratio");
-        report("storing, cold", ours.store(input, ""), theirs.store(input, ""));
+        table.add("storing, cold", ours.store(input, ""), theirs.store(input, ""));
         Map<String, Long> ourBytes = ours.compactedBytes();
         Map<String, Long> theirBytes = theirs.compactedBytes();
-        var disk = new Row("on disk", "bytes/point", perPoint(ourBytes), perPoint(theirBytes));
-        report(disk, ourBytes + " " + theirBytes);
+        var disk = new Comparison.Row("on disk", "bytes/point", perPoint(ourBytes), perPoint(theirBytes));
+        table.add(disk, ourBytes + " " + theirBytes);
         measure(RangeQuery.dailyMeans(input, "temp{site=~\"s[0-8]\"}", 9));
         measure(RangeQuery.dailyMeans(input, "temp", input.sensors()));
         if (input.counters() > 0 && answersAlike(RangeQuery.sum(input))) {
@@ -110,20 +99,17 @@ public final class TimeseriesBenchmark {
         }
         for (int round = 1; round <= warmRounds; round++) {
             String name = round == warmRounds ? "storing, warm" : "storing, warm-up " + round;
-            report(name, ours.store(input, "_" + round), theirs.store(input, "_" + round));
+            table.add(name, ours.store(input, "_" + round), theirs.store(input, "_" + round));
         }
         Map<String, Long> peaks = ours.peakMegabytes();
-        report(
-                new Row(
+        table.add(
+                new Comparison.Row(
                         "peak memory of query",
                         "MB",
                         peaks.get("query"),
                         theirs.peakMegabytes().get(VictoriaSide.NAME)),
                 peaks.toString());
-        ObjectNode result =
-                disk.json().put("name", "timeseries-" + input.variant().label());
-        result.putArray("rows").addAll(rows.stream().map(Row::json).toList());
-        return result;
+        return table.json("timeseries-" + input.variant().label(), disk);
     }
 
     private double perPoint(Map<String, Long> bytes) {
@@ -145,27 +131,7 @@ public final class TimeseriesBenchmark {
         if (answersAlike(query)) {
             ours.repeat(query.path(), time.multipliedBy(4)); // for the JIT compiler
             theirs.repeat(query.path(), Duration.ZERO);
-            report(query.title(), ours.repeat(query.path(), time), theirs.repeat(query.path(), time));
+            table.add(query.title(), ours.repeat(query.path(), time), theirs.repeat(query.path(), time));
         }
-    }
-
-    private void report(String name, Side.Cost our, Side.Cost their) {
-        var parts = new LinkedHashMap<String, String>();
-        our.cpuMsOf().forEach((process, ms) -> parts.put(process, String.format(Locale.ROOT, "%.1f", ms)));
-        report(new Row(name, "CPU ms", our.cpuMs(), their.cpuMs()), parts.toString());
-        report(new Row(name, "wall ms", our.wallMs(), their.wallMs()), "");
-    }
-
-    private void report(Row row, String parts) {
-        rows.add(row);
-        System.out.printf(
-                Locale.ROOT,
-                "%-34s %-11s %,12.2f %,16.2f %7.2f  %s%n",
-                row.name,
-                row.unit,
-                row.ours,
-                row.theirs,
-                row.ours / row.theirs,
-                parts);
     }
 }

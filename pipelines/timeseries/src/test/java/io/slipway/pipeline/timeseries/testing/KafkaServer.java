@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One real Kafka broker on loopback that is its own controller. It can be killed and restarted with the same data. */
@@ -77,6 +78,10 @@ public final class KafkaServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public ChildProcess process() {
+        return Objects.requireNonNull(process, "not started");
     }
 
     public String address() {
