@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The operations of the schema app's plan {@code convert}. Only definitions from 0.3.0 on have the libraries for this
+ * The operations of the schema app's plans {@code convert} and {@code share-log}. Only definitions from 0.3.0 on have the libraries for this
  * class. Thread-safe.
  *
  * @param others the other installations that use the keyspace
@@ -38,6 +38,8 @@ record ConvertPlan(StorageKeeper keeper, Supplier<List<Installation>> others, Ma
                 this::copy,
                 "drop-rows",
                 this::drop,
+                "share-log",
+                (values, progress) -> shareLog(values),
                 "may-restore",
                 (values, progress) -> allowRestore(),
                 "show-warnings",
@@ -61,26 +63,40 @@ record ConvertPlan(StorageKeeper keeper, Supplier<List<Installation>> others, Ma
 
     private String copy(Map<String, String> values, NodeOperation.Progress progress) throws InterruptedException {
         StorageFormat format = keeper.store().storage().format();
-        if (format == StorageFormat.CHUNKS) {
+        if (format.hasChunks()) {
             return "the points are in chunks already";
         }
         if (format == StorageFormat.ROWS && !"true".equals(values.get("force"))) {
-            requireNoEarlierRelease();
+            requireNoEarlierRelease(FINALIZED_LEVEL, "chunks");
         }
         return "copied " + run(keeper.store().conversion()::copy, progress) + " points; queries now read chunks";
     }
 
-    private void requireNoEarlierRelease() {
+    private String shareLog(Map<String, String> values) {
+        StorageFormat format = keeper.store().storage().format();
+        if (format == StorageFormat.SHARED_LOG) {
+            return "the keyspace has a shared log already";
+        }
+        if (!format.hasChunks()) {
+            throw new IllegalStateException("the keyspace has rows; run the plan convert first");
+        }
+        if (!"true".equals(values.get("force"))) {
+            requireNoEarlierRelease(StorageKeeper.SHARED_LOG_LEVEL, "shared log");
+        }
+        keeper.store().conversion().shareLog();
+        return "small writes now go to the shared log";
+    }
+
+    private void requireNoEarlierRelease(int finalized, String feature) {
         int level = new ClusterPipelines(environment).formatLevel();
-        if (level < FINALIZED_LEVEL) {
-            throw new IllegalStateException(
-                    "the cluster can still be rolled back to a release that reads no chunks (format level " + level
-                            + "); run 'slipway master finalize' first");
+        if (level < finalized) {
+            throw new IllegalStateException("the cluster can still be rolled back to a release that reads no " + feature
+                    + " (format level " + level + "); run 'slipway master finalize' first");
         }
         List<String> names = others.get().stream().map(Installation::name).toList();
         if (!names.isEmpty()) {
             throw new IllegalStateException("the keyspace is shared with " + String.join(", ", names)
-                    + ", whose programs may know no chunks; when each is updated or uninstalled,"
+                    + ", whose programs may know no " + feature + "; when each is updated or uninstalled,"
                     + " start the plan with -p force=true");
         }
     }

@@ -6,6 +6,7 @@ import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.ClusterPipelines;
 import io.slipway.pipeline.timeseries.installations.Placement;
@@ -99,11 +100,12 @@ public final class SchemaProgram {
                 status);
         Integer copies =
                 program.retry(() -> replicas > 0 ? replicas : cluster.copies(app), StoreException.class, status);
-        if (keyspace == null || copies == null) {
+        StorageFormat format = program.retry(() -> keeper.format(cluster::formatLevel), StoreException.class, status);
+        if (keyspace == null || copies == null || format == null) {
             return;
         }
         store = keyspace.address();
-        Migrator.Outcome done = migrate(new Migrator(keyspace, copies, keeper.format()), keyspace);
+        Migrator.Outcome done = migrate(new Migrator(keyspace, copies, format), keyspace);
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
             maintain(done, cassandra, keyspace);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,12 +22,19 @@ final class StorageKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(StorageKeeper.class);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
+    /** A shared log that gets 50,000 points a second is full after this time. */
+    private static final Duration SHARED_PAUSE = Duration.ofSeconds(10);
+
     /** A restart of Cassandra is no problem of the pipeline. */
     private static final int FAILURES_TO_WARN = 5;
 
-    private static final List<String> CHOICES = List.of("chunks", "rows", "convert");
+    private static final List<String> CHOICES = List.of("chunks", "rows", "convert", "share-log");
+
+    /** The format level of the masters' log that release 0.3.0 cannot read. */
+    static final int SHARED_LOG_LEVEL = 4;
 
     private final String wanted;
+    private final boolean installed;
     private final Duration compactAfter;
     private final Duration keepReplaced;
     private volatile boolean onlyRows;
@@ -40,22 +48,32 @@ final class StorageKeeper {
         if (!CHOICES.contains(wanted)) {
             settings.problem("STORAGE", wanted, "one of " + String.join(", ", CHOICES));
         }
+        installed = !placement.name().isEmpty();
         compactAfter = Duration.ofSeconds(settings.number("COMPACT_AFTER_SECONDS", 600, 1, 86_400));
         keepReplaced = Duration.ofSeconds(settings.number("KEEP_REPLACED_SECONDS", 3600, 0, 7 * 86_400));
     }
 
-    /** The format of a new keyspace. */
-    StorageFormat format() {
-        return wanted.equals("rows") ? StorageFormat.ROWS : StorageFormat.CHUNKS;
+    /** The format of a new keyspace: none that a rollback of the cluster would leave without programs. */
+    StorageFormat format(IntSupplier formatLevel) {
+        if (wanted.equals("rows")) {
+            return StorageFormat.ROWS;
+        }
+        return !installed || formatLevel.getAsInt() >= SHARED_LOG_LEVEL
+                ? StorageFormat.SHARED_LOG
+                : StorageFormat.CHUNKS;
     }
 
     /** Converts the keyspace if the settings ask for it. Others may be writing to it already. Can be repeated. */
     PointStore prepare(PointStore points) {
-        if (wanted.equals("convert")) {
-            Conversion conversion = points.conversion();
+        Conversion conversion = points.conversion();
+        conversion.abandonCopies();
+        if (wanted.equals("convert") || wanted.equals("share-log")) {
             conversion.copy((done, total) -> {});
             conversion.verify((done, total) -> {});
             conversion.dropRows();
+            if (wanted.equals("share-log")) {
+                conversion.shareLog();
+            }
         }
         store = points;
         return points;
@@ -77,19 +95,26 @@ final class StorageKeeper {
     /** Runs until the program stops. */
     void run(Program program) {
         Upkeep upkeep = store().upkeep(compactAfter, keepReplaced);
+        Duration pause = Collections.min(List.of(SHARED_PAUSE, compactAfter.dividedBy(2)));
+        long pausesToRun =
+                Collections.min(List.of(MAX_PAUSE, compactAfter.dividedBy(2))).dividedBy(pause);
         int failures = 0;
-        while (!program.isStopping()) {
+        for (long pauses = 0; !program.isStopping(); pauses++) {
             try {
-                upkeep.run();
-                review();
-                failures = 0;
+                if (pauses % pausesToRun == 0) {
+                    upkeep.run();
+                    review();
+                    failures = 0;
+                } else {
+                    upkeep.compactSharedLog();
+                }
             } catch (RuntimeException e) {
                 LOG.warn("cannot compact, it will be repeated: {}", e.toString());
-                if (++failures >= FAILURES_TO_WARN) {
+                if (pauses % pausesToRun == 0 && ++failures >= FAILURES_TO_WARN) {
                     warnings = List.of("points cannot be compacted, so queries get slower: " + e.getMessage());
                 }
             }
-            program.pause(Collections.min(List.of(MAX_PAUSE, compactAfter.dividedBy(2))));
+            program.pause(pause);
         }
     }
 
@@ -122,11 +147,14 @@ final class StorageKeeper {
     /** {@code GET /storage}. */
     Response report() {
         try {
+            StorageFormat format = store().storage().format();
             return Response.json(
                     200,
                     Map.of(
                             "format",
-                            store().storage().format().label(),
+                            format.label(),
+                            "sharedLog",
+                            format == StorageFormat.SHARED_LOG,
                             "uncompacted",
                             store().upkeep(compactAfter, keepReplaced).unsettled()));
         } catch (StoreException | IllegalStateException e) {

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.aggregation;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param metrics the names of all metrics
  */
-public record History(Storage storage, Collection<String> metrics, Stamp stamp) {
+public record History(PointSource storage, Collection<String> metrics, Stamp stamp) {
     /** So many buckets are open at once if the order of chunks does not matter. */
     private static final int BUCKETS_AT_ONCE = 32;
 
@@ -32,14 +33,23 @@ public record History(Storage storage, Collection<String> metrics, Stamp stamp) 
         END
     }
 
+    public History {
+        metrics = RollUps.counts(metrics);
+    }
+
     /** Reads series by series. */
     public Cursor scan(String metric, Selection selection) {
         // First, because points are deleted only after their roll-ups are written.
         Cursor points = storage.scan(Track.pointsOf(metric), selection);
-        List<Cursor> rolled = RollUps.of(metric, metrics).stream()
-                .map(one -> RolledUp.scan(storage, one, selection, stamp))
+        List<RollUps> all = RollUps.of(metric, metrics);
+        if (all.isEmpty()) {
+            return points;
+        }
+        PointSource later = storage.forQuery();
+        List<Cursor> rolled = all.stream()
+                .map(one -> RolledUp.scan(later, one, selection, stamp))
                 .toList();
-        return rolled.isEmpty() ? points : new Cursor(new Merged(points, Cursor.interleaved(rolled)));
+        return new Cursor(new Merged(points, Cursor.interleaved(rolled)));
     }
 
     /** Reads any length of time in little memory. Chunks of a series are in order, but others come between them. */

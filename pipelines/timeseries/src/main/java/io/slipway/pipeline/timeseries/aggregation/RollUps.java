@@ -2,8 +2,8 @@ package io.slipway.pipeline.timeseries.aggregation;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Selection;
-import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Summary;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * the time of a count says that the user has deleted this interval from the metric.
  */
 public record RollUps(String metric, long intervalMs) {
+    private static final String COUNT = ":count_";
     private static final Pattern LABEL = Pattern.compile("([1-9]\\d{0,3})([mhd])");
     private static final Map<String, Long> UNITS_MS = Map.of("m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
@@ -46,9 +47,14 @@ public record RollUps(String metric, long intervalMs) {
         }
     }
 
+    /** The names that {@link #of} may be looking for. */
+    static List<String> counts(Collection<String> names) {
+        return names.stream().filter(name -> name.contains(COUNT)).toList();
+    }
+
     /** Those of {@code metric} among the names of all metrics. */
     public static List<RollUps> of(String metric, Collection<String> names) {
-        String prefix = metric + ":count_";
+        String prefix = metric + COUNT;
         return names.stream()
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> LABEL.matcher(name.substring(prefix.length())))
@@ -74,7 +80,7 @@ public record RollUps(String metric, long intervalMs) {
     }
 
     /** The counts of the complete intervals that begin in a selection and belong to the metric. */
-    public Cursor counts(Storage storage, Selection selection) {
+    public Cursor counts(PointSource storage, Selection selection) {
         Cursor deleted = storage.scan(Track.endsOf(name(Part.COUNT)), selection);
         return storage.scan(Track.pointsOf(name(Part.COUNT)), selection).map(chunk -> deleted.filter(chunk, false));
     }

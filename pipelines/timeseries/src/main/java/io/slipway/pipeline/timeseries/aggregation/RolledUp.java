@@ -2,9 +2,9 @@ package io.slipway.pipeline.timeseries.aggregation;
 
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
-import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Summary;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayDeque;
@@ -22,7 +22,7 @@ import java.util.function.LongUnaryOperator;
  */
 record RolledUp(String series, long startMs, long endMs, Summary summary) implements Chunk {
     /** Those whose stamps are in a selection. An interval that has lost its average or an extreme is left out. */
-    static Cursor scan(Storage storage, RollUps rollUps, Selection selection, History.Stamp stamp) {
+    static Cursor scan(PointSource storage, RollUps rollUps, Selection selection, History.Stamp stamp) {
         long shiftMs = stamp == History.Stamp.START ? 0 : rollUps.intervalMs() - 1;
         var starts = new Selection(selection.startMs() - shiftMs, selection.endMs() - shiftMs, selection.filter());
         Cursor counts = rollUps.counts(storage, starts);

@@ -46,6 +46,17 @@ final class CassandraChunkTables implements ChunkTables {
               WHERE metric = ? AND ends = ? AND bucket = ? AND segment = ?;
             APPLY BATCH""";
 
+    private static final String APPEND_SHARED = """
+            BEGIN UNLOGGED BATCH
+            INSERT INTO %s.chunk_log (metric, ends, bucket, version, writer, entry)
+              VALUES ('', false, ?, ?, ?, ?) USING TIMESTAMP ?;
+            UPDATE %s.chunk_manifests USING TIMESTAMP ? SET to_version = ?
+              WHERE metric = '' AND ends = false AND bucket = ? AND segment = ?;
+            APPLY BATCH""";
+
+    /** The partition of the shared log, since no metric has this name. Each of its writers has a bucket. */
+    private static final Track SHARED = Track.pointsOf("");
+
     /** The row of a manifest with the versions of its log. */
     private static final UUID LOG = new UUID(0, 0);
 
@@ -99,6 +110,10 @@ final class CassandraChunkTables implements ChunkTables {
                         return ONLY_ROWS;
                     }
                     clock.observe(Objects.requireNonNull(row.getInstant(2)));
+                    if (row.getInt(0) >= FORMATS.size()) {
+                        throw StoreException.retry("the keyspace has format " + row.getInt(0) + ", expected at most "
+                                + (FORMATS.size() - 1) + "; run the release of Slipway that wrote it");
+                    }
                     return new State(FORMATS.get(row.getInt(0)), row.getLong(1));
                 });
     }
@@ -151,11 +166,44 @@ final class CassandraChunkTables implements ChunkTables {
     }
 
     @Override
+    public CompletableFuture<Void> appendShared(long by, long version, byte[] entry) {
+        Instant bucket = start(new Bucket(by));
+        Object[] values = {bucket, version, writer, ByteBuffer.wrap(entry), version, version, version, bucket, LOG};
+        return cql.start(APPEND_SHARED, statement -> statement.bind(values)).thenAccept(done -> {});
+    }
+
+    @Override
+    public CompletableFuture<Map<Long, Long>> sharedHeads() {
+        return cql.start(
+                        "SELECT bucket, to_version FROM %s.chunk_manifests WHERE metric = '' AND ends = false",
+                        statement -> statement.bind().setPageSize(Integer.MAX_VALUE))
+                .thenApply(rows -> {
+                    Map<Long, Long> heads = new HashMap<>();
+                    for (Row row : rows.currentPage()) {
+                        heads.put(Objects.requireNonNull(row.getInstant(0)).toEpochMilli(), row.getLong(1));
+                    }
+                    return heads;
+                });
+    }
+
+    @Override
+    public void readShared(long by, Versions versions, LogReader reader) {
+        readLog(SHARED, new Bucket(by), versions, reader);
+    }
+
+    @Override
+    public void trimShared(long by, long version) {
+        trimLog(SHARED, new Bucket(by), new Versions(0, version));
+        delete(SHARED, new Bucket(by), LOG, version);
+    }
+
+    @Override
     public Map<Track, Long> tracks() {
         Map<Track, Long> tracks = new HashMap<>();
         for (Row row : cql.all("SELECT DISTINCT metric, ends, last_change FROM %s.chunk_manifests")) {
             tracks.put(new Track(Objects.requireNonNull(row.getString(0)), row.getBoolean(1)), row.getLong(2));
         }
+        tracks.remove(SHARED);
         return tracks;
     }
 
@@ -207,9 +255,13 @@ final class CassandraChunkTables implements ChunkTables {
 
     @Override
     public void forget(Track track, Bucket bucket, UUID segment) {
+        delete(track, bucket, segment, segment.getMostSignificantBits() + STATES.size());
+    }
+
+    private void delete(Track track, Bucket bucket, UUID segment, long timestamp) {
         cql.run(
                 "DELETE FROM %s.chunk_manifests USING TIMESTAMP ?" + BUCKET + " AND segment = ?",
-                segment.getMostSignificantBits() + STATES.size(),
+                timestamp,
                 track.metric(),
                 track.ends(),
                 start(bucket),

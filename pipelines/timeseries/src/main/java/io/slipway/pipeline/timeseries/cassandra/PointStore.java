@@ -16,11 +16,13 @@ import io.slipway.runtime.loop.Daemons;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -145,17 +147,19 @@ public final class PointStore implements Store, AutoCloseable {
 
     @Override
     public CompletionStage<Void> write(List<StoredPoint> points) {
-        return write(Track.pointsOf(points.get(0).metric()), points).thenRun(() -> future.note(points));
+        return write(points, Track::pointsOf).thenRun(() -> future.note(points));
     }
 
     @Override
     public CompletionStage<Void> writeEnds(List<StoredPoint> ends) {
-        return write(Track.endsOf(ends.get(0).metric()), ends);
+        return write(ends, Track::endsOf);
     }
 
     /** Concurrently: the write only succeeds if both parts do, and is repeated otherwise. */
-    private CompletionStage<Void> write(Track track, List<StoredPoint> points) {
-        return storage.write(track, points).runAfterBoth(tags.add(points), () -> metrics.onWritten(track.metric()));
+    private CompletionStage<Void> write(List<StoredPoint> points, Function<String, Track> trackOf) {
+        Map<Track, List<StoredPoint>> tracks = Track.group(points, trackOf);
+        return storage.write(tracks)
+                .runAfterBoth(tags.add(points), () -> tracks.keySet().forEach(one -> metrics.onWritten(one.metric())));
     }
 
     @Override

@@ -10,31 +10,57 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A part of the log of one bucket, replayed in memory. Not thread-safe. */
+/** A part of both logs of one bucket, replayed in memory. Not thread-safe. */
 final class Changes {
     private final Map<String, Points.Builder> points = new LinkedHashMap<>();
     private final Map<String, List<Deletion>> deletions = new HashMap<>();
+    private final List<Tail.Replay> shared;
+    private final boolean fromTables;
     private Versions versions;
     private long lastVersion;
     private long weight;
 
-    private Changes(Versions versions) {
+    /**
+     * @param shared its points in the shared log, the earlier versions first
+     * @param fromTables whether some are read from a table, and not from memory
+     */
+    Changes(Versions versions, List<Tail.Replay> shared, boolean fromTables) {
         this.versions = versions;
+        this.shared = shared;
+        this.fromTables = fromTables;
     }
 
-    /** Reads them, or stops early at the end of a version if they weigh more than {@code maxWeight}. */
-    static Changes read(ChunkTables tables, Manifest manifest, Versions versions, SeriesFilter filter, long maxWeight) {
-        var changes = new Changes(versions);
-        tables.readLog(manifest.track(), manifest.bucket(), versions, (version, entry) -> {
-            if (changes.weight > maxWeight && version > changes.lastVersion) {
-                changes.versions = new Versions(versions.from(), changes.lastVersion);
-                return false;
-            }
-            changes.lastVersion = version;
-            changes.apply(entry, filter);
-            return true;
-        });
-        return changes;
+    /** Applies the next entry of the own log. Returns false instead if the earlier versions weigh over a limit. */
+    boolean apply(long version, byte[] entry, SeriesFilter filter, long maxWeight) {
+        if (weight > maxWeight && version > lastVersion) {
+            versions = new Versions(versions.from(), lastVersion);
+            return false;
+        }
+        lastVersion = version;
+        applyShared(version);
+        apply(entry, filter);
+        return true;
+    }
+
+    /** Is called after the last entry. */
+    Changes finish() {
+        applyShared(versions.to());
+        return this;
+    }
+
+    private void applyShared(long version) {
+        for (Tail.Replay replay : shared) {
+            replay.upTo(version, (series, atMs, value) -> {
+                Points.Builder all = points.computeIfAbsent(series, key -> new Points.Builder(0));
+                weight += BlockWriter.weight(series, 1) - (all.size() == 0 ? 0 : BlockWriter.weight(series, 0));
+                all.add(atMs, value, "", 0);
+            });
+        }
+    }
+
+    /** Whether a log may have been trimmed while they were read. */
+    boolean areFromTables() {
+        return fromTables;
     }
 
     /** Those that were read. */

@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Series;
@@ -11,36 +12,33 @@ import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Writes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Keeps points in compressed chunks. Any number of processes can use the same tables. Thread-safe. */
 public final class ChunkStorage implements Storage {
-    /** The weight of a track's log at which its writer compacts it: half a million points. */
+    /** The weight of a track's log at which its writer compacts it: half a million points. The shared log is compacted
+     * at twice this weight, which is as many points, and takes none beyond four times. */
     public static final long LOG_WEIGHT = 8L << 20;
 
-    /** How much of the log a query may hold. The log only grows so far while compactions fail. */
-    private static final long MAX_READ_WEIGHT = 8 * LOG_WEIGHT;
-
     private static final long CACHE_BYTES = 24L << 20;
-
-    /** How many pages all segments of a scan read ahead together. */
-    private static final int PAGES_AHEAD = 256;
 
     /** Points of one series with this weight fit into one block, whatever their details are. */
     private static final int ONE_BLOCK_WEIGHT = 192 * 1024;
@@ -52,6 +50,9 @@ public final class ChunkStorage implements Storage {
     private final SegmentReader segments;
     private final Compactor compactor;
     private final LogWriter log;
+    private final SharedReader sharedReader;
+    private final SharedWriter sharedWriter;
+    private final long logWeight;
 
     /**
      * @param ids random numbers
@@ -63,8 +64,11 @@ public final class ChunkStorage implements Storage {
         this.tables = tables;
         this.clock = clock;
         segments = new SegmentReader(tables, CACHE_BYTES);
-        compactor = new Compactor(tables, clock, ids, 2 * logWeight);
+        this.logWeight = logWeight;
+        sharedReader = new SharedReader(tables, clock);
+        compactor = new Compactor(tables, sharedReader, clock, ids, 2 * logWeight);
         log = new LogWriter(tables, clock, compactor, background, logWeight);
+        sharedWriter = new SharedWriter(tables, log, ids.getAsLong(), 4 * logWeight);
     }
 
     /**
@@ -74,21 +78,61 @@ public final class ChunkStorage implements Storage {
      * @param keepReplaced how long data stays after a compaction has replaced it
      */
     public Upkeep upkeep(Duration compactAfter, Duration keepReplaced) {
-        return new Upkeep(tables, compactor, new Cleaner(tables, clock, keepReplaced), compactAfter);
+        var cleaner = new Cleaner(tables, sharedWriter, clock, keepReplaced);
+        return new Upkeep(sharedReader, log, compactor, cleaner, compactAfter, 2 * logWeight);
+    }
+
+    /** Reads the format, which decides where later writes go. */
+    CompletableFuture<StorageFormat> format() {
+        return log.state().thenApply(ChunkTables.State::format);
+    }
+
+    /** The format that was last seen; costs nothing. */
+    StorageFormat lastFormat() {
+        return log.lastFormat();
     }
 
     @Override
     public CompletionStage<Void> write(Track track, List<StoredPoint> points) {
+        return write(Map.of(track, points));
+    }
+
+    /** Few points of a track go to the shared log. Others go to its own, and a notice follows them. */
+    @Override
+    public CompletionStage<Void> write(Map<Track, List<StoredPoint>> tracks) {
+        boolean shares = sharedWriter.hasRoom();
+        Map<Track, List<StoredPoint>> shared = new LinkedHashMap<>();
+        Map<Track, List<StoredPoint>> notices = new LinkedHashMap<>();
+        List<Supplier<CompletableFuture<?>>> own = new ArrayList<>();
+        var announces = new AtomicBoolean();
+        tracks.forEach((track, points) -> {
+            if (shares && SharedEntries.takes(points)) {
+                shared.put(track, points);
+            } else {
+                notices.put(track, List.of());
+                own.add(prepare(track, points, format -> {
+                    announces.compareAndSet(false, format == StorageFormat.SHARED_LOG);
+                }));
+            }
+        });
+        return CompletableFuture.allOf(
+                sharedWriter.append(shared),
+                Writes.all(own).thenCompose(stored -> sharedWriter.append(announces.get() ? notices : Map.of())));
+    }
+
+    /** Packs points on this thread, and returns what appends them to the own log of their track. */
+    private Supplier<CompletableFuture<?>> prepare(
+            Track track, List<StoredPoint> points, Consumer<StorageFormat> formats) {
         Map<Bucket, List<byte[]>> entries = new LinkedHashMap<>();
-        long weight = 0;
-        for (var bucket : grouped(points).entrySet()) {
+        long[] weight = {0};
+        grouped(points).forEach((bucket, all) -> {
             List<byte[]> blocks = new ArrayList<>();
             var writer = new BlockWriter(false, parts -> blocks.add(LogEntries.ofBlock(parts)));
-            bucket.getValue().forEach((series, some) -> writer.add(Series.tagsOf(series), some.build()));
-            weight += writer.finish();
-            entries.put(bucket.getKey(), blocks);
-        }
-        return log.append(track, entries, weight);
+            all.forEach((series, some) -> writer.add(Series.tagsOf(series), some.build()));
+            weight[0] += writer.finish();
+            entries.put(bucket, blocks);
+        });
+        return () -> log.append(track, entries, weight[0], formats);
     }
 
     /**
@@ -110,6 +154,7 @@ public final class ChunkStorage implements Storage {
                     () -> Optional.ofNullable(values.apply(part)).map(ChunkStorage::entryOf),
                     weight);
         }
+        sharedWriter.announce(track);
     }
 
     private static byte[] entryOf(Chunk chunk) {
@@ -146,8 +191,11 @@ public final class ChunkStorage implements Storage {
                         Deletion::bucket,
                         TreeMap::new,
                         Collectors.collectingAndThen(Collectors.toList(), LogEntries::ofDeletions)));
-        StoreException.await(log.append(
-                track, entries, deletions.stream().mapToLong(Changes::weight).sum()));
+        if (!entries.isEmpty()) {
+            long weight = deletions.stream().mapToLong(Changes::weight).sum();
+            StoreException.await(log.append(track, entries, weight, format -> {}));
+        }
+        sharedWriter.announce(track);
     }
 
     /**
@@ -156,7 +204,7 @@ public final class ChunkStorage implements Storage {
      * @param points is called when all earlier changes are sealed; later ones are applied on top of its result
      */
     Segment replace(Track track, Bucket bucket, Supplier<Cursor> points) {
-        Manifest manifest = tables.manifest(track, bucket);
+        Manifest manifest = sharedReader.view().manifest(track, bucket);
         long version = Math.max(log.nextVersion(), manifest.lastVersion() + 1);
         tables.seal(version);
         Segment segment = compactor.prepare(manifest, new Versions(0, version), points);
@@ -173,6 +221,7 @@ public final class ChunkStorage implements Storage {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Segment empty = replace(track, bucket, () -> Cursor.of(List.of()));
             if (!tables.manifest(track, bucket).hasOtherAtEndOf(empty)) {
+                sharedWriter.announce(track);
                 return;
             }
         }
@@ -185,94 +234,42 @@ public final class ChunkStorage implements Storage {
         compactor.compact(track, Long.MAX_VALUE);
     }
 
-    @Override
-    public Cursor scan(Track track, Selection selection) {
-        List<Manifest> manifests = manifests(track, selection.startMs(), selection.endMs());
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            var scan = new Scan(selection, Math.max(1, PAGES_AHEAD / Math.max(8, manifests.size())));
-            List<Cursor> buckets = manifests.stream().map(scan::open).toList();
-            manifests = scan.replayed.isEmpty() ? List.of() : manifests(track, selection.startMs(), selection.endMs());
-            if (manifests.stream().noneMatch(scan::missedChanges)) {
-                return Cursor.interleaved(buckets).map(selection::clip);
-            }
-        }
-        throw StoreException.retry("metric " + track.metric() + " was compacted while it was read; try again");
+    private ChunkReader reader(boolean cached) {
+        return new ChunkReader(sharedReader, sharedReader.view(), segments, cached);
     }
 
-    /** One attempt to open buckets. */
-    private final class Scan {
-        private final Selection selection;
-        private final SeriesFilter filter;
-        private final int pagesAtOnce;
-        private final Map<Bucket, List<Versions>> replayed = new HashMap<>();
-        private long weightLeft = MAX_READ_WEIGHT;
+    @Override
+    public PointSource forQuery() {
+        return reader(true);
+    }
 
-        Scan(Selection selection, int pagesAtOnce) {
-            this.selection = selection;
-            this.pagesAtOnce = pagesAtOnce;
-            filter = new SeriesFilter(selection);
-        }
+    @Override
+    public Cursor scan(Track track, Selection selection) {
+        return reader(false).scan(track, selection);
+    }
 
-        Cursor open(Manifest manifest) {
-            Cursor points = Cursor.of(List.of());
-            for (Manifest.Layer layer : manifest.layers()) {
-                Segment segment = layer.segment();
-                if (segment == null) {
-                    points = replay(manifest, layer.versions()).over(points);
-                } else if (selection.overlaps(
-                        segment.content().firstMs(), segment.content().lastMs())) {
-                    points = Overlay.of(points, segments.open(manifest, segment, filter, pagesAtOnce));
-                }
-            }
-            return points;
-        }
-
-        private Changes replay(Manifest manifest, Versions versions) {
-            Changes changes = Changes.read(tables, manifest, versions, filter, weightLeft);
-            weightLeft -= changes.weight();
-            if (weightLeft < 0) {
-                throw StoreException.retry("metric " + manifest.track().metric()
-                        + " has too many points that are not compacted yet; try again later, and"
-                        + " see whether the app schema runs");
-            }
-            replayed.computeIfAbsent(manifest.bucket(), bucket -> new ArrayList<>())
-                    .add(versions);
-            return changes;
-        }
-
-        /** Whether the log was trimmed while it was read. */
-        boolean missedChanges(Manifest now) {
-            return replayed.getOrDefault(now.bucket(), List.of()).stream().anyMatch(now::isTrimmed);
-        }
+    @Override
+    public Cursor scanWithHidden(Track track, Selection selection) {
+        return reader(false).scan(track, selection, Manifest::withoutDoubtfulDeletion);
     }
 
     @Override
     public Set<String> series(Track track, Selection selection) {
-        Set<String> series = new LinkedHashSet<>();
-        for (Bucket bucket : buckets(track, selection.startMs(), selection.endMs())) {
-            Cursor chunks = scan(track, new Selection(bucket.startMs(), bucket.lastMs(), selection.filter()));
-            while (chunks.hasNext()) {
-                series.add(chunks.next().series());
-            }
-        }
-        return series;
+        return reader(false).series(track, selection);
+    }
+
+    @Override
+    public Set<String> seriesToDelete(Track track, Selection selection) {
+        return reader(false).series(track, selection, Manifest::withoutDoubtfulDeletion);
     }
 
     @Override
     public List<Bucket> buckets(Track track, long startMs, long endMs) {
-        return manifests(track, startMs, endMs).stream().map(Manifest::bucket).toList();
-    }
-
-    private List<Manifest> manifests(Track track, long startMs, long endMs) {
-        return startMs > endMs ? List.of() : tables.manifests(track, Bucket.of(startMs), Bucket.of(endMs));
+        return reader(false).buckets(track, startMs, endMs);
     }
 
     @Override
     public List<String> metricNames() {
-        return tables.tracks().keySet().stream()
-                .map(Track::metric)
-                .distinct()
-                .sorted()
-                .toList();
+        return reader(false).metricNames();
     }
 }

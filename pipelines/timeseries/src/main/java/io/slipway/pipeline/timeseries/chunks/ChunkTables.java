@@ -20,6 +20,9 @@ public interface ChunkTables {
      */
     record State(StorageFormat format, long sealed) {}
 
+    /** The writer of the checkpoints of the shared log. Processes have positive numbers. */
+    long CHECKPOINTS = 0;
+
     /** Gets entries of the log. Returns false to stop. */
     @FunctionalInterface
     interface LogReader {
@@ -42,10 +45,22 @@ public interface ChunkTables {
 
     void trimLog(Track track, Bucket bucket, Versions versions);
 
-    /** All tracks, each with the version of its last change or 0. */
+    /** Adds an entry to the shared log, and raises the head of its writer to this version. */
+    CompletableFuture<Void> appendShared(long writer, long version, byte[] entry);
+
+    /** For each writer of the shared log, its last version. */
+    CompletableFuture<Map<Long, Long>> sharedHeads();
+
+    /** Reads a writer's entries of the shared log in the order of their versions. */
+    void readShared(long writer, Versions versions, LogReader reader);
+
+    /** Removes a writer's entries up to a version, and then its head if that is not higher. */
+    void trimShared(long writer, long version);
+
+    /** All tracks that have a manifest, each with the version of its last change or 0. */
     Map<Track, Long> tracks();
 
-    /** Those of a range of buckets, the earliest first. */
+    /** Those of a range of buckets, the earliest first. They know nothing of the shared log. */
     List<Manifest> manifests(Track track, Bucket first, Bucket last);
 
     /** Those of all buckets. */

@@ -12,7 +12,7 @@ import java.util.List;
  * @param keep how long replaced data stays. Queries may still read it; and a backup copies nodes and tables at
  *     different times, so that it can have a segment without its blocks. Such a segment is dropped here and made again
  */
-record Cleaner(ChunkTables tables, InstantSource clock, Duration keep) {
+record Cleaner(ChunkTables tables, SharedWriter shared, InstantSource clock, Duration keep) {
     /** After this time, a segment that is not ready counts as abandoned. */
     private static final Duration WRITING_TIME = Duration.ofDays(1);
 
@@ -33,7 +33,7 @@ record Cleaner(ChunkTables tables, InstantSource clock, Duration keep) {
                 case WRITING -> ageMs >= WRITING_TIME.toMillis();
                 case READY ->
                     isReplaced(segment, settled)
-                            || storedBlocks(segment) < segment.content().blocks();
+                            || ((ageMs >= keep.toMillis() || isRead(segment, manifest)) && lacksBlocks(segment));
                 case SETTLING, SETTLED -> isReplaced(segment, settled);
                 case DISCARDED -> true;
             };
@@ -50,10 +50,21 @@ record Cleaner(ChunkTables tables, InstantSource clock, Duration keep) {
         return settled.stream().anyMatch(other -> other.replaces(segment));
     }
 
+    private static boolean isRead(Segment segment, Manifest manifest) {
+        return manifest.layers().stream().anyMatch(layer -> segment.equals(layer.segment()));
+    }
+
+    private boolean lacksBlocks(Segment segment) {
+        return storedBlocks(segment, segment.content().blocks())
+                < segment.content().blocks();
+    }
+
     private void settle(Manifest manifest, Segment segment) {
         if (segment.state() != Segment.State.SETTLED) {
             tables.save(manifest.track(), manifest.bucket(), segment.in(Segment.State.SETTLING));
-            tables.trimLog(manifest.track(), manifest.bucket(), segment.versions());
+            if (manifest.wrote(segment.versions())) {
+                tables.trimLog(manifest.track(), manifest.bucket(), segment.versions());
+            }
             tables.save(manifest.track(), manifest.bucket(), segment.in(Segment.State.SETTLED));
         }
     }
@@ -66,7 +77,9 @@ record Cleaner(ChunkTables tables, InstantSource clock, Duration keep) {
             return; // another process has moved it on
         }
         tables.save(manifest.track(), manifest.bucket(), segment.in(Segment.State.DISCARDED));
-        int blocks = segment.content().blocks() > 0 ? segment.content().blocks() : storedBlocks(segment);
+        shared.announce(manifest.track());
+        int blocks =
+                segment.content().blocks() > 0 ? segment.content().blocks() : storedBlocks(segment, Integer.MAX_VALUE);
         // Backwards, so that the rest can be counted after an interruption.
         for (int block = blocks - 1; block >= 0; block--) {
             tables.deleteBlock(segment.id(), block);
@@ -74,10 +87,11 @@ record Cleaner(ChunkTables tables, InstantSource clock, Duration keep) {
         tables.forget(manifest.track(), manifest.bucket(), segment.id());
     }
 
-    private int storedBlocks(Segment segment) {
+    private int storedBlocks(Segment segment, int atMost) {
         int blocks = 0;
-        while (!tables.readBlock(segment.id(), blocks, List.of(BlockIndex.INDEX))
-                .isEmpty()) {
+        while (blocks < atMost
+                && !tables.readBlock(segment.id(), blocks, List.of(BlockIndex.INDEX))
+                        .isEmpty()) {
             blocks++;
         }
         return blocks;

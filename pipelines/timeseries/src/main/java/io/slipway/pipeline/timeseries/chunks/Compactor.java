@@ -5,16 +5,11 @@ import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
-import io.slipway.runtime.loop.Daemons;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -34,12 +29,8 @@ final class Compactor {
 
     private static final int PAGES_AT_ONCE = 32;
 
-    /** A file with decades of points has few in each bucket, whose compactions mostly wait for Cassandra's disk. */
-    private static final int MANY_BUCKETS = 30;
-
-    private static final int THREADS = 8;
-
     private final ChunkTables tables;
+    private final SharedReader shared;
     private final SegmentReader segments;
     private final InstantSource clock;
     private final LongSupplier ids;
@@ -49,8 +40,9 @@ final class Compactor {
      * @param ids random numbers
      * @param maxWeight how much of the log it holds in memory
      */
-    Compactor(ChunkTables tables, InstantSource clock, LongSupplier ids, long maxWeight) {
+    Compactor(ChunkTables tables, SharedReader shared, InstantSource clock, LongSupplier ids, long maxWeight) {
         this.tables = tables;
+        this.shared = shared;
         this.clock = clock;
         this.ids = ids;
         this.maxWeight = maxWeight;
@@ -64,42 +56,37 @@ final class Compactor {
      */
     void compact(Track track, long maxRewritten) {
         // Before its rows are copied, a bucket would lose its deletions.
-        boolean converting = StoreException.await(tables.state()).format() != StorageFormat.CHUNKS;
-        List<Manifest> due = tables.manifests(track).stream()
+        boolean converting = !StoreException.await(tables.state()).format().hasChunks();
+        List<Manifest> due = shared.view().manifests(track).stream()
                 .filter(one -> one.hasLog() && (!converting || one.hasRows()))
                 .toList();
-        long sealed = due.stream()
-                .mapToLong(one -> Objects.requireNonNull(one.written()).to())
-                .max()
-                .orElse(0);
-        if (!due.isEmpty()) {
-            tables.seal(sealed);
+        if (due.isEmpty()) {
+            return;
         }
-        int threads = due.size() > MANY_BUCKETS ? THREADS : 1;
-        forEach(due, threads, first -> {
-            // Read again, because an entry with an earlier version may have come before the seal.
-            Manifest manifest;
-            do {
-                manifest = tables.manifest(track, first.bucket());
-            } while (compactFirstGap(manifest, sealed, maxWeight / threads, maxRewritten));
+        long sealed = due.stream().mapToLong(Manifest::lastLogged).max().orElseThrow();
+        tables.seal(sealed);
+        // Read again, because an entry with an earlier version may have come before the seal.
+        LogView view = shared.view();
+        int threads = Parallel.threadsFor(due);
+        Parallel.tryEach(due, threads, first -> {
+            compact(view, view.manifest(track, first.bucket()), sealed, threads, maxRewritten);
         });
     }
 
-    private static void forEach(List<Manifest> buckets, int threads, Consumer<Manifest> work) {
-        if (threads == 1) {
-            StoreException.tryEach(buckets, work);
-            return;
+    /**
+     * Compacts the logs of a bucket up to a version that was sealed before the view and the manifest were read.
+     *
+     * @param threads how many do this at a time
+     */
+    void compact(LogView view, Manifest manifest, long sealed, int threads, long maxRewritten) {
+        Manifest now = manifest;
+        while (compactFirstGap(view, now, sealed, maxWeight / threads, maxRewritten)) {
+            now = view.manifest(manifest.track(), manifest.bucket());
         }
-        ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("compaction"));
-        var started = buckets.stream()
-                .map(bucket -> CompletableFuture.runAsync(() -> work.accept(bucket), pool))
-                .toList();
-        pool.shutdown();
-        StoreException.tryEach(started, StoreException::await);
     }
 
     /** Returns whether another gap may be left. */
-    private boolean compactFirstGap(Manifest manifest, long sealed, long maxRead, long maxRewritten) {
+    private boolean compactFirstGap(LogView view, Manifest manifest, long sealed, long maxRead, long maxRewritten) {
         List<Manifest.Layer> layers = manifest.layers();
         List<Segment> before = segmentsBeforeLog(layers);
         Versions gap = before.size() == layers.size()
@@ -108,13 +95,13 @@ final class Compactor {
         if (gap == null || gap.from() > sealed) {
             return false;
         }
-        Changes changes = Changes.read(
-                tables,
+        Changes changes = view.read(
                 manifest,
                 new Versions(gap.from(), Math.min(gap.to(), sealed)),
                 new SeriesFilter(Selection.ALL),
                 maxRead);
-        if (tables.manifest(manifest.track(), manifest.bucket()).isTrimmed(changes.versions())) {
+        if (changes.areFromTables()
+                && tables.manifest(manifest.track(), manifest.bucket()).isTrimmed(changes.versions())) {
             return true;
         }
         List<Segment> merged =
@@ -122,7 +109,7 @@ final class Compactor {
         long from = merged.isEmpty() ? gap.from() : merged.get(0).versions().from();
         var versions = new Versions(from, changes.versions().to());
         boolean written = write(manifest, versions, () -> changes.over(read(manifest, merged)));
-        return !written || versions.to() < gap.to() || before.size() + 1 < layers.size();
+        return !written || versions.to() < Math.min(gap.to(), sealed) || before.size() + 1 < layers.size();
     }
 
     /** The segments that {@link #merge} would make one. */
@@ -189,10 +176,17 @@ final class Compactor {
      */
     Segment prepare(Manifest manifest, Versions versions, Supplier<Cursor> points) {
         var id = new UUID(clock.millis() * 1000, ids.getAsLong());
-        tables.save(
-                manifest.track(),
-                manifest.bucket(),
-                new Segment(id, versions, Segment.State.WRITING, clock.millis(), Segment.Content.NONE));
+        var begun = new Segment(id, versions, Segment.State.WRITING, clock.millis(), Segment.Content.NONE);
+        tables.save(manifest.track(), manifest.bucket(), begun);
+        try {
+            return writeBlocks(id, versions, points);
+        } catch (RuntimeException e) {
+            tables.save(manifest.track(), manifest.bucket(), begun.in(Segment.State.DISCARDED));
+            throw e;
+        }
+    }
+
+    private Segment writeBlocks(UUID id, Versions versions, Supplier<Cursor> points) {
         int[] blocks = {0};
         var times = new LongSummaryStatistics();
         var writer = new BlockWriter(true, parts -> tables.writeBlock(id, blocks[0]++, parts));

@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Points;
@@ -33,34 +32,63 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
         void report(long done, long total);
     }
 
-    private record Place(Track track, Bucket bucket) {}
-
     /**
      * Copies the buckets that are not copied yet, and then makes all programs use chunks. Returns the points copied.
      */
     public long copy(Progress progress) {
-        if (format() == StorageFormat.CHUNKS) {
+        if (format().hasChunks()) {
             return 0;
         }
         tables.advance(StorageFormat.CONVERTING);
         long copied = forEachPlace(progress, (place, alive) -> {
-            long[] points = {0};
-            if (!tables.manifest(place.track, place.bucket).hasRows()
-                    && (!place.track.ends() || rowsOf(place).hasNext())) {
-                chunks.replace(
-                        place.track,
-                        place.bucket,
-                        () -> currentRowsOf(place).map(chunk -> {
-                            alive.run();
-                            points[0] += chunk.count();
-                            return chunk;
-                        }));
+            long points = copy(place, alive);
+            if (!place.track().ends()) {
+                // The copy can have read a point before a correction removed it from the rows and then failed.
+                store.removeSuperseded(place.track().metric(), place.bucket());
             }
-            return points[0];
+            return points;
         });
         tables.advance(StorageFormat.CHUNKS);
         tables.tracks().keySet().forEach(chunks::compact);
         return copied;
+    }
+
+    private long copy(Place place, Runnable alive) {
+        if (manifest(place).hasRows() || (place.track().ends() && !rowsOf(place).hasNext())) {
+            return 0;
+        }
+        long[] points = {0};
+        chunks.replace(
+                place.track(),
+                place.bucket(),
+                () -> currentRowsOf(place).map(chunk -> {
+                    alive.run();
+                    points[0] += chunk.count();
+                    return chunk;
+                }));
+        if (!manifest(place).hasRows()) {
+            throw StoreException.retry("another installation has stopped the copy of metric "
+                    + place.track().metric() + "; start the plan again");
+        }
+        return points[0];
+    }
+
+    /** Gives up the copies that a killed process has left, since single points of their buckets cannot be deleted. */
+    public void abandonCopies() {
+        if (format() != StorageFormat.CONVERTING) {
+            return;
+        }
+        for (Track track : tables.tracks().keySet()) {
+            for (Manifest manifest : tables.manifests(track)) {
+                manifest.segments().stream()
+                        .filter(one -> manifest.isCopyingRows() && one.state() == Segment.State.WRITING)
+                        .forEach(one -> tables.save(track, manifest.bucket(), one.in(Segment.State.DISCARDED)));
+            }
+        }
+    }
+
+    private Manifest manifest(Place place) {
+        return tables.manifest(place.track(), place.bucket());
     }
 
     /**
@@ -73,22 +101,30 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
                 ? 0
                 : forEachPlace(progress, (place, alive) -> {
                     long added = 0;
-                    Cursor stored = chunks.scan(place.track, Selection.ALL.in(place.bucket));
+                    Cursor stored = chunks.scan(place.track(), Selection.ALL.in(place.bucket()));
                     for (Cursor expected = rowsOf(place); expected.hasNext(); alive.run()) {
                         Chunk missing = stored.filter(expected.next(), false);
-                        added += missing == null ? 0 : add(place.track, missing);
+                        added += missing == null ? 0 : add(place.track(), missing);
                     }
                     // Rows do not get the corrections since the copy, and one that failed may only have reached rows.
-                    return place.track.ends()
+                    return place.track().ends()
                             ? added
-                            : Math.max(0, added - store.removeSuperseded(place.track.metric(), place.bucket));
+                            : Math.max(
+                                    0,
+                                    added - store.removeSuperseded(place.track().metric(), place.bucket()));
                 });
     }
 
-    /** The last step. */
+    /** The last step for rows. */
     public void dropRows() {
         requireChunks();
         rows.drop();
+    }
+
+    /** Makes all programs use the shared log. Those of release 0.3.0 fail from then on. */
+    public void shareLog() {
+        requireChunks();
+        tables.advance(StorageFormat.SHARED_LOG);
     }
 
     private StorageFormat format() {
@@ -96,7 +132,7 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
     }
 
     private void requireChunks() {
-        if (format() != StorageFormat.CHUNKS) {
+        if (!format().hasChunks()) {
             throw new IllegalStateException("the rows are not copied yet; start the plan convert from its beginning");
         }
     }
@@ -162,7 +198,7 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
     }
 
     private Cursor rowsOf(Place place) {
-        return rows.scan(place.track, Selection.ALL.in(place.bucket));
+        return rows.scan(place.track(), Selection.ALL.in(place.bucket()));
     }
 
     /** Returns the sum of the results. The newest buckets, which get most changes, come last. */

@@ -3,13 +3,16 @@ package io.slipway.pipeline.timeseries.chunks;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +25,6 @@ public final class ConvertibleStorage implements Storage {
     private final RowStorage rows;
     private final ChunkStorage chunks;
     private final ChunkTables tables;
-    private volatile StorageFormat lastKnown = StorageFormat.ROWS;
 
     public ConvertibleStorage(RowStorage rows, ChunkStorage chunks, ChunkTables tables) {
         this.rows = rows;
@@ -32,50 +34,54 @@ public final class ConvertibleStorage implements Storage {
 
     /** The format that was last seen; costs nothing. */
     public StorageFormat lastKnownFormat() {
-        return lastKnown;
+        return chunks.lastFormat();
     }
 
     /** Reads the format. */
     public StorageFormat format() {
-        return StoreException.await(readFormat());
-    }
-
-    private CompletableFuture<StorageFormat> readFormat() {
-        return tables.state().thenApply(state -> {
-            lastKnown = state.format();
-            return state.format();
-        });
+        return StoreException.await(chunks.format());
     }
 
     private Storage current() {
-        return lastKnown == StorageFormat.CHUNKS || format() == StorageFormat.CHUNKS ? chunks : rows;
+        return lastKnownFormat().hasChunks() || format().hasChunks() ? chunks : rows;
+    }
+
+    /** Those that a deletion has to look at, the one that queries read last. */
+    private List<Storage> copies() {
+        StorageFormat format = lastKnownFormat().hasChunks() ? lastKnownFormat() : format();
+        if (format.hasChunks()) {
+            return rows.exists() ? List.of(rows, chunks) : List.of(chunks);
+        }
+        return format == StorageFormat.ROWS ? List.of(rows) : List.of(chunks, rows);
     }
 
     @Override
     public CompletionStage<Void> write(Track track, List<StoredPoint> points) {
-        if (lastKnown == StorageFormat.CHUNKS) {
+        return write(Map.of(track, points));
+    }
+
+    @Override
+    public CompletionStage<Void> write(Map<Track, List<StoredPoint>> tracks) {
+        if (lastKnownFormat().hasChunks()) {
             // After a restore, the keyspace can have rows again.
-            return chunks.write(track, points)
+            return chunks.write(tracks)
                     .exceptionallyCompose(
-                            error -> readFormat().thenCompose(format -> CompletableFuture.failedFuture(error)));
+                            error -> chunks.format().thenCompose(format -> CompletableFuture.failedFuture(error)));
         }
-        CompletableFuture<Void> inRows = rows.write(track, points).toCompletableFuture();
+        CompletableFuture<Void> inRows = rows.write(tracks).toCompletableFuture();
         return inRows.handle((done, error) -> true)
-                .thenCompose(ended -> readFormat())
+                .thenCompose(ended -> chunks.format())
                 .thenCompose(format -> switch (format) {
                     case ROWS -> inRows;
-                    case CONVERTING -> inRows.thenCompose(done -> chunks.write(track, points));
-                    case CHUNKS -> chunks.write(track, points);
+                    case CONVERTING -> inRows.thenCompose(done -> chunks.write(tracks));
+                    case CHUNKS, SHARED_LOG -> chunks.write(tracks);
                 });
     }
 
     /** Also deletes rows that are no longer read, which the last step of a conversion would otherwise bring back. */
     @Override
     public void delete(Track track, List<Deletion> deletions) {
-        if (deletions.isEmpty()) {
-            return;
-        }
-        if (rows.exists()) {
+        if (!deletions.isEmpty() && rows.exists()) {
             rows.delete(track, deletions);
         }
         if (format() != StorageFormat.ROWS) {
@@ -99,19 +105,48 @@ public final class ConvertibleStorage implements Storage {
         return current().scan(track, selection);
     }
 
-    /** During a conversion, such points are only in the chunks, or on their way there in a copy that is not ready. */
+    @Override
+    public PointSource forQuery() {
+        return current() == chunks ? chunks.forQuery() : this;
+    }
+
+    /** Until the rows are dropped, a change that failed or an outdated program can leave points in one copy only. */
+    @Override
+    public Cursor scanWithHidden(Track track, Selection selection) {
+        return copies().stream()
+                .map(copy -> copy.scanWithHidden(track, selection))
+                .reduce(Overlay::of)
+                .orElseThrow();
+    }
+
+    /** Hidden points can also be on their way to the chunks, in a copy that is not ready. */
     @Override
     public Cursor scanToDelete(Track track, Selection selection) {
-        if (lastKnown == StorageFormat.CHUNKS || format() != StorageFormat.CONVERTING) {
-            return scan(track, selection);
-        }
         Bucket bucket = Bucket.of(selection.startMs());
-        if (tables.manifest(track, bucket).isCopyingRows()) {
+        if (!lastKnownFormat().hasChunks()
+                && format() == StorageFormat.CONVERTING
+                && tables.manifest(track, bucket).isCopyingRows()) {
             throw StoreException.retry("metric " + track.metric() + " in the 28 days from "
                     + Instant.ofEpochMilli(bucket.startMs()) + " is being converted; repeat the deletion when the plan"
-                    + " convert has copied these days, and start that plan again if it has stopped");
+                    + " convert has copied these days");
         }
-        return Overlay.of(chunks.scan(track, selection), rows.scan(track, selection));
+        return scanWithHidden(track, selection);
+    }
+
+    @Override
+    public List<Bucket> bucketsToDelete(Track track, long startMs, long endMs) {
+        return copies().stream()
+                .flatMap(copy -> copy.bucketsToDelete(track, startMs, endMs).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public Set<String> seriesToDelete(Track track, Selection selection) {
+        Set<String> series = new LinkedHashSet<>();
+        copies().forEach(copy -> series.addAll(copy.seriesToDelete(track, selection)));
+        return series;
     }
 
     @Override

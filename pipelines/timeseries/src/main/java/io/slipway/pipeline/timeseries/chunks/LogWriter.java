@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,7 @@ final class LogWriter {
     private final long maxWeight;
     private final AtomicLong lastVersion = new AtomicLong();
     private final Map<Track, Backlog> backlogs = new HashMap<>();
+    private volatile StorageFormat lastFormat = StorageFormat.ROWS;
 
     LogWriter(ChunkTables tables, InstantSource clock, Compactor compactor, Executor background, long maxWeight) {
         this.tables = tables;
@@ -65,11 +68,40 @@ final class LogWriter {
         return lastVersion.updateAndGet(last -> Math.max(last + 1, nowUs));
     }
 
-    /** Appends entries that may be applied in any order, and that weigh so much together. */
-    CompletableFuture<Void> append(Track track, Map<Bucket, List<byte[]>> entries, long weight) {
+    /** The highest that this process has used. */
+    long lastVersion() {
+        return lastVersion.get();
+    }
+
+    /** The format that {@link #state} has seen last. */
+    StorageFormat lastFormat() {
+        return lastFormat;
+    }
+
+    CompletableFuture<ChunkTables.State> state() {
+        return tables.state().thenApply(state -> {
+            lastFormat = state.format();
+            return state;
+        });
+    }
+
+    /**
+     * Appends entries to a track's own log that may be applied in any order, and that weigh so much together.
+     *
+     * @param formats gets the format after each entry
+     */
+    CompletableFuture<Void> append(
+            Track track, Map<Bucket, List<byte[]>> entries, long weight, Consumer<StorageFormat> formats) {
         List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
-        entries.forEach((bucket, some) -> some.forEach(entry -> writes.add(() -> append(track, bucket, entry, 1))));
+        entries.forEach((bucket, some) -> some.forEach(entry -> writes.add(
+                () -> append("metric " + track.metric(), version -> tables.append(track, bucket, version, entry))
+                        .thenAccept(formats))));
         return Writes.all(writes).thenCompose(stored -> account(track, weight + maxWeight / MAX_WRITES));
+    }
+
+    /** Appends one entry until its version is above the seal. The result is the format after that. */
+    CompletableFuture<StorageFormat> append(String log, LongFunction<CompletableFuture<Void>> entry) {
+        return append(log, entry, 1);
     }
 
     /**
@@ -90,31 +122,30 @@ final class LogWriter {
             }
             lastVersion.accumulateAndGet(sealed, Math::max);
         }
-        throw overtaken(track);
+        throw overtaken("metric " + track.metric());
     }
 
-    private static StoreException overtaken(Track track) {
-        return StoreException.retry("compactions overtook a write of metric " + track.metric() + " " + MAX_ATTEMPTS
+    private static StoreException overtaken(String log) {
+        return StoreException.retry("compactions overtook a write of " + log + " " + MAX_ATTEMPTS
                 + " times; check the clocks of the agents");
     }
 
-    private CompletableFuture<Void> append(Track track, Bucket bucket, byte[] entry, int attempt) {
+    private CompletableFuture<StorageFormat> append(
+            String log, LongFunction<CompletableFuture<Void>> entry, int attempt) {
         long version = nextVersion();
-        return tables.append(track, bucket, version, entry)
-                .thenCompose(stored -> tables.state())
-                .thenCompose(state -> {
-                    if (state.format() == StorageFormat.ROWS) {
-                        throw StoreException.retry(
-                                "the keyspace no longer has chunks; it was emptied, or restored from a backup");
-                    }
-                    if (version > state.sealed()) {
-                        return CompletableFuture.completedFuture(null);
-                    }
-                    lastVersion.accumulateAndGet(state.sealed(), Math::max);
-                    return attempt < MAX_ATTEMPTS
-                            ? append(track, bucket, entry, attempt + 1)
-                            : CompletableFuture.failedFuture(overtaken(track));
-                });
+        return entry.apply(version).thenCompose(stored -> state()).thenCompose(state -> {
+            if (state.format() == StorageFormat.ROWS) {
+                throw StoreException.retry(
+                        "the keyspace no longer has chunks; it was emptied, or restored from a backup");
+            }
+            if (version > state.sealed()) {
+                return CompletableFuture.completedFuture(state.format());
+            }
+            lastVersion.accumulateAndGet(state.sealed(), Math::max);
+            return attempt < MAX_ATTEMPTS
+                    ? append(log, entry, attempt + 1)
+                    : CompletableFuture.failedFuture(overtaken(log));
+        });
     }
 
     private synchronized CompletableFuture<Void> account(Track track, long weight) {

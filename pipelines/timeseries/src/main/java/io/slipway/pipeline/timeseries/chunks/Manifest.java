@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.chunks;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -12,9 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the points of one track and bucket are.
  *
- * @param written the versions of its first and last change; null if it never had one in the log
+ * @param written the versions of the first and last change in its own log; null if it never had one there
+ * @param shared the same for its points in the shared log, as far as that is not trimmed
  */
-public record Manifest(Track track, Bucket bucket, @Nullable Versions written, List<Segment> segments) {
+public record Manifest(
+        Track track,
+        Bucket bucket,
+        @Nullable Versions written,
+        @Nullable Versions shared,
+        List<Segment> segments) {
     /**
      * Changes that are applied on top of those of the layers before. Layers may overlap, because repeating changes in
      * their order does no harm.
@@ -25,6 +32,22 @@ public record Manifest(Track track, Bucket bucket, @Nullable Versions written, L
 
     public Manifest {
         segments = List.copyOf(segments);
+    }
+
+    /** As it is stored. */
+    public Manifest(Track track, Bucket bucket, @Nullable Versions written, List<Segment> segments) {
+        this(track, bucket, written, null, segments);
+    }
+
+    /** Whether its own log may have changes with these versions. */
+    boolean wrote(Versions versions) {
+        return written != null && written.overlaps(versions);
+    }
+
+    /** The highest version in both logs, or 0. */
+    long lastLogged() {
+        Versions logged = Versions.span(written, shared);
+        return logged == null ? 0 : logged.to();
     }
 
     /** The segments that no other replaces, and the log wherever these leave a gap; the oldest first. */
@@ -46,8 +69,9 @@ public record Manifest(Track track, Bucket bucket, @Nullable Versions written, L
     }
 
     private void addGap(long from, long to, List<Layer> layers) {
-        if (written != null && from <= to && written.overlaps(new Versions(from, to))) {
-            layers.add(new Layer(new Versions(Math.max(from, written.from()), Math.min(to, written.to())), null));
+        Versions logged = Versions.span(written, shared);
+        if (logged != null && from <= to && logged.overlaps(new Versions(from, to))) {
+            layers.add(new Layer(new Versions(Math.max(from, logged.from()), Math.min(to, logged.to())), null));
         }
     }
 
@@ -61,11 +85,22 @@ public record Manifest(Track track, Bucket bucket, @Nullable Versions written, L
         return segments.stream().anyMatch(one -> one.isFinal() && one.versions().overlaps(versions));
     }
 
+    /** What is left of some versions after those at their start that the log no longer has to keep; null for none. */
+    @Nullable
+    Versions stillNeeded(Versions versions) {
+        long from = versions.from();
+        for (Segment one : segments.stream()
+                .filter(Segment::isFinal)
+                .sorted(Comparator.comparingLong(one -> one.versions().from()))
+                .toList()) {
+            from = one.versions().from() <= from ? Math.max(from, one.versions().to() + 1) : from;
+        }
+        return from > versions.to() ? null : new Versions(from, versions.to());
+    }
+
     /** The highest version of its log and of all its segments. */
     long lastVersion() {
-        return segments.stream()
-                .mapToLong(one -> one.versions().to())
-                .reduce(written == null ? 0 : written.to(), Math::max);
+        return segments.stream().mapToLong(one -> one.versions().to()).reduce(lastLogged(), Math::max);
     }
 
     /** Whether another segment has the last version of this one, or will have it when it is written. */
@@ -74,6 +109,16 @@ public record Manifest(Track track, Bucket bucket, @Nullable Versions written, L
         return segments.stream()
                 .filter(one -> !one.id().equals(segment.id()) && one.state() != Segment.State.DISCARDED)
                 .anyMatch(one -> one.versions().overlaps(end));
+    }
+
+    /** Without a {@link ChunkStorage#clear deletion of all points} that a running compaction may still undo. */
+    Manifest withoutDoubtfulDeletion() {
+        List<Segment> kept = new ArrayList<>(segments);
+        kept.removeIf(one -> one.state() == Segment.State.READY
+                && one.versions().from() == 0
+                && one.content().blocks() == 0
+                && hasOtherAtEndOf(one));
+        return new Manifest(track, bucket, written, shared, kept);
     }
 
     /** The readable segments that begin before all versions. */

@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +12,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads segments. These never change, so it keeps the indexes and summaries that were used last. Thread-safe. */
+/** Reads segments. These never change, so it keeps the indexes, summaries and small pages that were used last.
+ * Thread-safe. */
 final class SegmentReader {
     private static final int ENTRY_BYTES = 200;
+
+    /** A query of many metrics has a segment of this weight for each, whose read costs far more than its points. */
+    private static final long SMALL_WEIGHT = 1024 * 1024;
 
     private record Key(UUID segment, int block, int part) {}
 
@@ -24,7 +29,7 @@ final class SegmentReader {
     private final Map<Key, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** @param maxBytes the memory for indexes and summaries */
+    /** @param maxBytes the memory for what it keeps */
     SegmentReader(ChunkTables tables, long maxBytes) {
         this.tables = tables;
         this.maxBytes = maxBytes;
@@ -40,7 +45,7 @@ final class SegmentReader {
             public @Nullable Chunk next() {
                 Chunk chunk = reader == null ? null : reader.next();
                 while (chunk == null && nextBlock < segment.content().blocks()) {
-                    var block = new Block(manifest, segment.id(), nextBlock++);
+                    var block = new Block(manifest, segment, nextBlock++);
                     reader = new BlockReader(block.index(), block, filter, pagesAtOnce);
                     chunk = reader.next();
                 }
@@ -68,10 +73,12 @@ final class SegmentReader {
         private final Manifest manifest;
         private final UUID segment;
         private final int number;
+        private final boolean small;
 
-        Block(Manifest manifest, UUID segment, int number) {
+        Block(Manifest manifest, Segment segment, int number) {
             this.manifest = manifest;
-            this.segment = segment;
+            this.segment = segment.id();
+            small = segment.content().weight() <= SMALL_WEIGHT;
             this.number = number;
         }
 
@@ -81,7 +88,7 @@ final class SegmentReader {
                 return cached;
             }
             // Each bucket repeats the series of the others.
-            var index = new BlockIndex(read(List.of(BlockIndex.INDEX)).get(0), String::intern);
+            var index = new BlockIndex(fetch(List.of(BlockIndex.INDEX)).get(0), String::intern);
             keep(key, index, index.memoryBytes());
             return index;
         }
@@ -92,13 +99,29 @@ final class SegmentReader {
             if (find(key) instanceof byte[] cached) {
                 return cached;
             }
-            byte[] summaries = BlockReader.Parts.super.summaries();
+            byte[] summaries =
+                    new ByteReader(fetch(List.of(BlockIndex.SUMMARIES)).get(0)).compressed();
             keep(key, summaries, summaries.length);
             return summaries;
         }
 
         @Override
         public List<byte[]> read(List<Integer> numbers) {
+            List<byte[]> pages = new ArrayList<>();
+            while (pages.size() < numbers.size()
+                    && find(new Key(segment, number, numbers.get(pages.size()))) instanceof byte[] page) {
+                pages.add(page);
+            }
+            if (pages.size() < numbers.size()) {
+                pages = fetch(numbers);
+                for (int i = 0; small && i < pages.size(); i++) {
+                    keep(new Key(segment, number, numbers.get(i)), pages.get(i), pages.get(i).length);
+                }
+            }
+            return pages;
+        }
+
+        private List<byte[]> fetch(List<Integer> numbers) {
             List<byte[]> parts = tables.readBlock(segment, number, numbers);
             if (parts.size() < numbers.size()) {
                 throw StoreException.retry(

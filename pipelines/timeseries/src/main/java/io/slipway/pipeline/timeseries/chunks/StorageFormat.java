@@ -8,10 +8,18 @@ public enum StorageFormat {
     ROWS,
     /** Rows are read; changes go to the rows and then to the chunks. */
     CONVERTING,
-    CHUNKS;
+    /** Each track has a log of its own, as release 0.3.0 reads and writes them. */
+    CHUNKS,
+    /** Chunks, and small writes go to a log that all tracks share. Release 0.3.0 cannot open such a keyspace. */
+    SHARED_LOG;
+
+    /** Whether queries read chunks. */
+    public boolean hasChunks() {
+        return compareTo(CHUNKS) >= 0;
+    }
 
     /** The name for users. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return (hasChunks() ? CHUNKS : this).name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,46 +1,57 @@
 package io.slipway.pipeline.timeseries.core;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Keeps points in one format. Writing is idempotent: a point written twice is one point. Errors are
  * {@link StoreException}s, thrown or in the futures. Thread-safe.
  */
-public interface Storage {
+public interface Storage extends PointSource {
     /** Writes at least one point; of several with the same key the last. The future completes when all are stored. */
     CompletionStage<Void> write(Track track, List<StoredPoint> points);
 
-    /** Reads points series by series. It needs some memory for each bucket. */
-    Cursor scan(Track track, Selection selection);
+    /** The same for several tracks. If it fails, some may have got their points. */
+    default CompletionStage<Void> write(Map<Track, List<StoredPoint>> tracks) {
+        List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
+        tracks.forEach((track, points) -> writes.add(() -> write(track, points).toCompletableFuture()));
+        return Writes.all(writes);
+    }
 
-    /** As {@link #scan} in one bucket, and with the points that a failed deletion has hidden but not removed. */
-    default Cursor scanToDelete(Track track, Selection selection) {
+    /** As {@link #scan} in one bucket, and with the points that a failed change has hidden, but which can return. */
+    default Cursor scanWithHidden(Track track, Selection selection) {
         return scan(track, selection);
     }
 
-    /**
-     * The {@link Tags#text}s of the matching series in the buckets of a selection, without reading points. Some may
-     * have none in its time.
-     */
-    Set<String> series(Track track, Selection selection);
+    /** As {@link #scanWithHidden}, but fails while some hidden points cannot be found. */
+    default Cursor scanToDelete(Track track, Selection selection) {
+        return scanWithHidden(track, selection);
+    }
 
-    /** Returns when the points are removed. */
+    /** As {@link #buckets}, and with those that only have hidden points. */
+    default List<Bucket> bucketsToDelete(Track track, long startMs, long endMs) {
+        return buckets(track, startMs, endMs);
+    }
+
+    /** As {@link #series} in one bucket, and with those that only have hidden points. */
+    default Set<String> seriesToDelete(Track track, Selection selection) {
+        return series(track, selection);
+    }
+
+    /** Returns when no query finds the points. A deletion that has found none calls it too, since it may be repeated. */
     void delete(Track track, List<Deletion> deletions);
 
     /** Removes the points of a selection that lies in one bucket. */
     default void deleteInBucket(Track track, Selection selection) {
         delete(
                 track,
-                series(track, selection).stream()
+                seriesToDelete(track, selection).stream()
                         .map(series -> Deletion.between(series, selection.startMs(), selection.endMs()))
                         .toList());
     }
-
-    /** The buckets between two times that have or had points, the earliest first. */
-    List<Bucket> buckets(Track track, long startMs, long endMs);
-
-    /** Names of all metrics, sorted. */
-    List<String> metricNames();
 }

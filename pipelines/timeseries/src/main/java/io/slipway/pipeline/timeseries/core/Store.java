@@ -15,10 +15,10 @@ public interface Store {
     /** For reading and deleting. Points that are written there do not add their tags to the lists. */
     Storage storage();
 
-    /** As {@link Storage#write}, for points of one metric. */
+    /** As {@link Storage#write}, for points of any metrics. */
     CompletionStage<Void> write(List<StoredPoint> points);
 
-    /** Records that series of one metric have no value from the times of {@code ends} on. Their values mean nothing. */
+    /** Records that series have no value from the times of {@code ends} on. Their values mean nothing. */
     CompletionStage<Void> writeEnds(List<StoredPoint> ends);
 
     /**
@@ -52,7 +52,7 @@ public interface Store {
     /** Removes the points and ends between two times, both inclusive, of the series that match {@code filter}. */
     default void delete(String metric, long startMs, long endMs, Predicate<Tags> filter) {
         for (Track track : List.of(Track.pointsOf(metric), Track.endsOf(metric))) {
-            for (Bucket bucket : storage().buckets(track, startMs, endMs)) {
+            for (Bucket bucket : storage().bucketsToDelete(track, startMs, endMs)) {
                 storage().deleteInBucket(track, new Selection(startMs, endMs, filter).in(bucket));
             }
         }

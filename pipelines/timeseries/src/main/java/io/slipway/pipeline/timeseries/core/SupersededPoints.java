@@ -70,7 +70,7 @@ record SupersededPoints(Storage storage, Track track, Bucket bucket, String iden
 
     /** Passes the identity of each point, and what would remove it. */
     private void read(BiConsumer<String, Deletion> reader) {
-        storage.scan(track, Selection.ALL.in(bucket)).forEach((tags, chunk) -> {
+        storage.scanWithHidden(track, Selection.ALL.in(bucket)).forEach((tags, chunk) -> {
             Points points = chunk.points();
             for (int i = 0; i < points.size(); i++) {
                 String value = Tags.find(identity, points.detail(i));

@@ -5,6 +5,7 @@ import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
@@ -24,6 +25,7 @@ final class StoreSource implements Expression.Source {
     private final Allowance allowance;
     private final Names metrics;
     private final Names labels;
+    private @Nullable PointSource source;
 
     private record Opened(Cursor points, @Nullable Cursor ends) {}
 
@@ -31,7 +33,7 @@ final class StoreSource implements Expression.Source {
         this.store = store;
         this.readers = readers;
         this.allowance = allowance;
-        metrics = Names.ofMetrics(store::metricNames);
+        metrics = Names.ofMetrics(() -> source().metricNames());
         labels = Names.ofLabels(store::tagNames);
     }
 
@@ -62,7 +64,7 @@ final class StoreSource implements Expression.Source {
             Cursor points = history.scan(metric, selection);
             return new Opened(
                     points,
-                    points.hasNext() && withEnds ? store.storage().scan(Track.endsOf(metric), selection) : null);
+                    points.hasNext() && withEnds ? history.storage().scan(Track.endsOf(metric), selection) : null);
         };
         readers.forEach(matching(selector), open, (metric, opened) -> {
             for (Chunk first = opened.points.peek(); first != null; first = opened.points.peek()) {
@@ -104,8 +106,15 @@ final class StoreSource implements Expression.Source {
         return series;
     }
 
+    private PointSource source() {
+        if (source == null) {
+            source = store.storage().forQuery();
+        }
+        return source;
+    }
+
     private History history() {
-        return new History(store.storage(), metrics.all(), History.Stamp.END);
+        return new History(source(), metrics.all(), History.Stamp.END);
     }
 
     /** The stored names of the metrics that a selector can match. */

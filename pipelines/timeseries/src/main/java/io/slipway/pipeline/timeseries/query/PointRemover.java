@@ -101,7 +101,7 @@ public final class PointRemover {
         metrics.add(metric);
         Track track = Track.pointsOf(metric);
         List<Deletion> ranges = new ArrayList<>();
-        for (Bucket bucket : store.buckets(metric, selection.startMs(), selection.endMs())) {
+        for (Bucket bucket : store.storage().bucketsToDelete(track, selection.startMs(), selection.endMs())) {
             store.storage().scanToDelete(track, selection.in(bucket)).forEach((series, chunk) -> {
                 addRanges(series, chunk, unwanted, ranges);
                 if (ranges.size() >= BATCH) {

@@ -7,14 +7,9 @@ import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Writes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,19 +50,14 @@ public final class PointWriter {
     }
 
     private void write(List<Point> points, Function<List<StoredPoint>, CompletionStage<Void>> to) {
-        Deque<CompletionStage<Void>> inFlight = new ArrayDeque<>();
-        for (List<StoredPoint> ofMetric : byMetric(points)) {
-            if (inFlight.size() == Writes.AT_ONCE) {
-                StoreException.await(inFlight.remove());
-            }
-            inFlight.add(to.apply(ofMetric));
+        if (!points.isEmpty()) {
+            StoreException.await(to.apply(withKeys(points)));
         }
-        inFlight.forEach(StoreException::await);
     }
 
-    private Collection<List<StoredPoint>> byMetric(List<Point> points) {
+    private List<StoredPoint> withKeys(List<Point> points) {
         Layouts layouts = store.layouts();
-        Map<String, List<StoredPoint>> byMetric = new LinkedHashMap<>();
+        List<StoredPoint> stored = new ArrayList<>(points.size());
         Tags lastTags = Tags.NONE;
         StoredPoint placed = null;
         for (Point point : points) {
@@ -81,9 +71,8 @@ public final class PointWriter {
                         .computeIfAbsent(point.metric(), metric -> new HashSet<>())
                         .add(placed.bucket());
             }
-            byMetric.computeIfAbsent(point.metric(), metric -> new ArrayList<>())
-                    .add(placed);
+            stored.add(placed);
         }
-        return byMetric.values();
+        return stored;
     }
 }

@@ -13,6 +13,7 @@ import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.MetricQuery;
 import io.slipway.pipeline.timeseries.aggregation.MetricResult;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -257,7 +258,8 @@ public final class QueryApi implements Endpoint {
     }
 
     private History history() {
-        return new History(store.storage(), store.metricNames(), History.Stamp.START);
+        PointSource source = store.storage().forQuery();
+        return new History(source, source.metricNames(), History.Stamp.START);
     }
 
     private static JsonNode json(Request request) {

@@ -33,7 +33,7 @@ final class Baseline {
     private static final List<String> OF_ROWS = List.of("points", "series_ends", "series", "buckets");
     private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS (\\w+)([^;]*);");
     private static final String HISTORY = "flyway_schema_history";
-    private static final int CHUNKS = List.of(StorageFormat.values()).indexOf(StorageFormat.CHUNKS);
+    private static final List<StorageFormat> FORMATS = List.of(StorageFormat.values());
 
     /** As Flyway would write it. The row of rank 2 can be a first migration that an earlier release has not ended. */
     private static final List<String> RECORD = List.of(
@@ -77,9 +77,9 @@ final class Baseline {
     List<String> statements(StorageFormat wanted) {
         boolean unused = !tables.contains("tags") && OF_ROWS.stream().noneMatch(this::hasRows);
         boolean marked = tables.contains("storage")
-                && keyspace.finds(
-                        "SELECT format FROM %s.storage WHERE part = 0 AND format = " + CHUNKS + " ALLOW FILTERING");
-        boolean chunks = marked || (unused && wanted == StorageFormat.CHUNKS);
+                && keyspace.finds("SELECT format FROM %s.storage WHERE part = 0 AND format >= "
+                        + FORMATS.indexOf(StorageFormat.CHUNKS) + " ALLOW FILTERING");
+        boolean chunks = marked || (unused && wanted.hasChunks());
         Map<String, String> missing = definitions();
         missing.keySet().removeAll(tables);
         List<String> statements = new ArrayList<>();
@@ -88,8 +88,9 @@ final class Baseline {
         }
         if (chunks && unused) {
             move("storage", missing, statements);
+            int format = FORMATS.indexOf(wanted.hasChunks() ? wanted : StorageFormat.CHUNKS);
             statements.add(
-                    "UPDATE %s.storage USING TIMESTAMP " + CHUNKS + " SET format = " + CHUNKS + " WHERE part = 0");
+                    "UPDATE %s.storage USING TIMESTAMP " + format + " SET format = " + format + " WHERE part = 0");
             OF_ROWS.stream()
                     .filter(tables::contains)
                     .forEach(name -> statements.add("DROP TABLE IF EXISTS %s." + name));

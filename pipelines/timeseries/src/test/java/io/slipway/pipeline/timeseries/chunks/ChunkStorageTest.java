@@ -213,8 +213,11 @@ class ChunkStorageTest {
         store.compact();
         long dayMs = Duration.ofDays(1).toMillis();
         var days = new Selection(2 * dayMs + afterStartMs, 5 * dayMs + afterEndMs, Selection.ANY_SERIES);
-        Points expected =
-                chunks.scan(PlainMap.TRACK, Selection.ALL).next().points().between(days.startMs(), days.endMs());
+        Points expected = MemoryStore.chunksOn(tables)
+                .scan(PlainMap.TRACK, Selection.ALL)
+                .next()
+                .points()
+                .between(days.startMs(), days.endMs());
         long before = tables.pagesRead();
 
         Chunk part = chunks.scan(PlainMap.TRACK, days).next();

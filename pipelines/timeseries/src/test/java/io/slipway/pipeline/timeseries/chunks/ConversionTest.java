@@ -98,14 +98,62 @@ class ConversionTest {
     /** The copy may have read the point already, which is then in neither rows nor chunks. */
     @Test
     void singlePointsAreNotDeletedWhileTheirBucketIsCopied() {
-        copyUntil(Segment.State.WRITING);
-
-        assertThatThrownBy(this::deletePoint).hasMessageContaining("metric m in the 28 days from 1970-01-01");
-        new PointRemover(store).remove(List.of(point(Bucket.LENGTH_MS, "c")));
-        copyUntil(Segment.State.READY);
+        whileCopying(() -> {
+            assertThatThrownBy(this::deletePoint).hasMessageContaining("metric m in the 28 days from 1970-01-01");
+            new PointRemover(store).remove(List.of(point(Bucket.LENGTH_MS, "c")));
+        });
         deletePoint();
 
         assertThat(timesAfterConversion()).containsExactly(2L);
+    }
+
+    @Test
+    void aStoppedPlanDoesNotKeepPointsFromBeingDeleted() {
+        copyUntil(Segment.State.WRITING);
+
+        deletePoint();
+
+        assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
+    }
+
+    @Test
+    void aCopyThatAnotherProcessGivesUpDoesNotCount() {
+        assertThatThrownBy(() -> whileCopying(() -> {
+                    conversion.abandonCopies();
+                    deletePoint();
+                }))
+                .hasMessageContaining("start the plan again");
+
+        assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
+    }
+
+    @Test
+    void aCorrectionThatFailsDuringTheCopyDoesNotCountTwiceAfterTheSwitch() {
+        write(point(3, "a"));
+
+        whileCopying(() -> failsHalfWay(() -> store.removeSuperseded("m", BUCKET)));
+
+        assertThat(times()).containsExactly(2L, 3L, Bucket.LENGTH_MS);
+    }
+
+    @Test
+    void aRepeatedCorrectionFindsWhatOnlyTheChunksStillHave() {
+        copyUntil(Segment.State.READY);
+        write(point(3, "a"));
+        failsHalfWay(() -> store.removeSuperseded("m", BUCKET));
+
+        assertThat(store.removeSuperseded("m", BUCKET)).isOne();
+    }
+
+    @Test
+    void aRangeTakesTheSeriesAndBucketsThatOnlyAnOutdatedProgramHasWritten() {
+        conversion.copy(SILENT);
+        rows.write(PlainMap.TRACK, plain(1));
+        rows.write(PlainMap.TRACK, List.of(plain(1).get(0).at(-5, Value.of(1))));
+
+        store.delete("m", -9, 9, Selection.ANY_SERIES);
+
+        assertThat(timesAfterConversion()).containsExactly(Bucket.LENGTH_MS);
     }
 
     @Test
@@ -146,6 +194,17 @@ class ConversionTest {
                 .hasMessage("stopped");
     }
 
+    /** Converts, and does something else when the rows of the first bucket have been read. */
+    private void whileCopying(Runnable meanwhile) {
+        Deque<Runnable> once = new ArrayDeque<>(List.of(meanwhile));
+        conversion.copy((done, total) -> {
+            if (tables.manifest(PlainMap.TRACK, BUCKET).isCopyingRows()) {
+                Optional.ofNullable(once.poll()).ifPresent(Runnable::run);
+            }
+        });
+        assertThat(once).isEmpty();
+    }
+
     private void failsHalfWay(Runnable deletion) {
         logIsDown = true;
         assertThatThrownBy(deletion::run).hasMessage("timed out");
@@ -156,6 +215,10 @@ class ConversionTest {
         conversion.copy(SILENT);
         assertThat(conversion.verify(SILENT)).isZero();
         conversion.dropRows();
+        return times();
+    }
+
+    private List<Object> times() {
         return PlainMap.read(store.storage(), Selection.ALL).stream()
                 .map(point -> point.get(1))
                 .sorted()

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
@@ -115,6 +118,33 @@ class SimultaneousChangesTest {
 
         assertThatThrownBy(() -> keyspace.deleteBucket(busy))
                 .hasMessageContaining("metric m in the 28 days from 1970-01-01");
+    }
+
+    /** The deletion has saved its empty segment and failed, and a compaction that had not seen it ends later. */
+    @Test
+    void aNarrowerDeletionTakesThePointsThatAFailedOneHides() {
+        var keyspace = new Keyspace();
+        Segment[] compacted = new Segment[1];
+        Segment empty = keyspace.chunks.replace(PlainMap.TRACK, BUCKET, () -> {
+            keyspace.write(3, 3);
+            ChunkTables slow = proxy((proxy, method, arguments) -> {
+                if (method.getName().equals("save") && ((Segment) arguments[2]).isReadable()) {
+                    compacted[0] = (Segment) arguments[2];
+                    return null;
+                }
+                return method.invoke(keyspace.tables, arguments);
+            });
+            keyspace.process(slow).compact(PlainMap.TRACK);
+            return Cursor.of(List.of());
+        });
+        assertThat(keyspace.tables.manifest(PlainMap.TRACK, BUCKET).hasOtherAtEndOf(empty))
+                .isTrue();
+
+        new PointRemover(new MemoryStore(keyspace.chunks))
+                .remove(List.of(new Point("m", Tags.parse("s=1"), 2, Value.of(2))));
+        keyspace.tables.save(PlainMap.TRACK, BUCKET, compacted[0]);
+
+        assertThat(keyspace.valuesAfterUpkeep()).contains("3").doesNotContain("2");
     }
 
     @Test

@@ -2,11 +2,14 @@ package io.slipway.pipeline.timeseries.chunks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.PointSource;
+import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
@@ -19,18 +22,23 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Several processes write, delete, read, compact and convert. Before and after each access to a table, the process may
- * crash, or stand still while others work. Every answer must be that of a plain map.
+ * crash, or stand still while others work. Every answer must be that of a plain map. A process lives until it crashes,
+ * with all that it has cached, and serves several requests at a time.
  */
 @SlowTest
 class StoragePropertyTest {
@@ -42,6 +50,39 @@ class StoragePropertyTest {
     private static final Selection COMPARED =
             new Selection(Selection.ALL.startMs(), Selection.ALL.endMs(), tags -> !tags.equals(BUSY));
 
+    /** Get new points together, in one write. */
+    private static final List<Track> OTHERS = List.of(Track.pointsOf("n"), Track.endsOf("n"), Track.pointsOf("o"));
+
+    private final class Program {
+        private final ChunkTables used = disturbed(ChunkTables.class, tables, this);
+        private final RowStorage usedRows = disturbed(RowStorage.class, rows, this);
+        private final ChunkStorage chunks = new ChunkStorage(
+                used,
+                () -> Instant.ofEpochMilli(nowMs++),
+                random::nextLong,
+                Runnable::run,
+                random.nextInt(4) == 0 ? 500 : 100_000);
+        private final Storage storage = new ConvertibleStorage(usedRows, chunks, used);
+        private final Upkeep upkeep =
+                chunks.upkeep(Duration.ofMillis(random.nextInt(200)), Duration.ofMillis(150L * random.nextInt(3)));
+
+        /** Another request would have to wait for the access that stands still. */
+        private int locks;
+
+        private boolean inUpkeep;
+
+        void keepUp() {
+            if (!inUpkeep) {
+                inUpkeep = true;
+                succeeds(upkeep::run);
+                inUpkeep = false;
+            }
+        }
+    }
+
+    private final List<Program> programs = new ArrayList<>();
+    private final BitSet acknowledged = new BitSet();
+    private final List<Throwable> failures = new ArrayList<>();
     private final PlainMap model = new PlainMap();
     private final PlainMap rows = new PlainMap();
     private final MemoryTables tables = new MemoryTables(StorageFormat.ROWS);
@@ -53,10 +94,12 @@ class StoragePropertyTest {
 
     private long nowMs = 1;
     private boolean mayConvert;
+    private boolean mayShare;
     private int depth;
     private int unfinishedChanges;
     private boolean calm;
     private int compared;
+    private int otherWrites;
 
     static LongStream seeds() {
         return RandomSeeds.of(RandomSeeds.fixed(0, 10, 500), 4);
@@ -68,23 +111,31 @@ class StoragePropertyTest {
         random.setSeed(seed);
         for (int step = 0; step < 150; step++) {
             mayConvert = step > 20;
+            mayShare = step > 40;
             act();
         }
 
         calm = true;
         convert();
         nowMs += Duration.ofDays(2).toMillis();
-        Upkeep upkeep = chunks().upkeep(Duration.ZERO, Duration.ZERO);
+        Upkeep upkeep = new Program().chunks.upkeep(Duration.ZERO, Duration.ZERO);
         for (int round = 0; round < 5; round++) {
             upkeep.run();
         }
 
+        assertThat(failures).isEmpty();
         assertThat(compared).isPositive();
-        assertThat(PlainMap.read(chunks(), COMPARED)).isEqualTo(model.expected(COMPARED));
+        programs.add(new Program());
+        for (Program program : programs) {
+            assertThat(PlainMap.read(program.storage.forQuery(), COMPARED)).isEqualTo(model.expected(COMPARED));
+            compareOthers(program);
+        }
+        assertThat(tables.sharedEntries()).as("only the checkpoint is left").isOne();
         assertThat(upkeep.unsettled()).isZero();
         assertThat(tables.blockCount())
                 .as("no block is left behind")
-                .isEqualTo(tables.manifests(PlainMap.TRACK).stream()
+                .isEqualTo(tables.tracks().keySet().stream()
+                        .flatMap(track -> tables.manifests(track).stream())
                         .flatMap(manifest -> manifest.segments().stream())
                         .mapToInt(segment -> segment.content().blocks())
                         .sum());
@@ -95,19 +146,23 @@ class StoragePropertyTest {
         int choice = random.nextInt(20);
         List<String> series = List.copyOf(free.subList(0, choice > 12 ? 0 : random.nextInt(free.size() + 1)));
         free.removeAll(series);
-        if (choice == 19 && mayConvert) {
+        if (choice >= 18 && mayConvert && (choice == 19 || format() != StorageFormat.SHARED_LOG)) {
             succeeds(this::convert);
         } else if (series.isEmpty()) {
             succeeds(this::writeBusySeries);
-            succeeds(
-                    chunks().upkeep(Duration.ofMillis(random.nextInt(50)), Duration.ofMillis(30L * random.nextInt(3)))
-                            ::run);
+            succeeds(this::writeOthers);
+            program().keepUp();
+            succeeds(() -> compareOthers(program()));
         } else if (choice < 9) {
             change(changes.next(series));
         } else {
             Selection selection = changes.selection(series);
-            compared += succeeds(() ->
-                            assertThat(PlainMap.read(storage(), selection)).isEqualTo(model.expected(selection)))
+            compared += succeeds(() -> assertThat(PlainMap.read(
+                                    random.nextInt(4) == 0
+                                            ? storage()
+                                            : storage().forQuery(),
+                                    selection))
+                            .isEqualTo(model.expected(selection)))
                     ? 1
                     : 0;
         }
@@ -116,33 +171,69 @@ class StoragePropertyTest {
 
     /** Only to chunks: rows could put the write and a simultaneous deletion in the other order. */
     private void writeBusySeries() {
-        if (tables.state().join().format() == StorageFormat.CHUNKS) {
+        if (format().hasChunks()) {
             var point = StoredPoint.read(PlainMap.TRACK.metric(), BUSY, "", random.nextInt(-2, 2), Value.of(1));
-            StoreException.await(chunks().write(PlainMap.TRACK, List.of(point)));
+            StoreException.await(program().chunks.write(PlainMap.TRACK, List.of(point)));
+        }
+    }
+
+    private StorageFormat format() {
+        return tables.state().join().format();
+    }
+
+    private void writeOthers() {
+        if (format().hasChunks()) {
+            int atMs = otherWrites++;
+            Map<Track, List<StoredPoint>> points = new LinkedHashMap<>();
+            OTHERS.forEach(track -> points.put(
+                    track, List.of(StoredPoint.read(track.metric(), BUSY, "", atMs, Value.of((long) atMs)))));
+            StoreException.await(program().chunks.write(points));
+            acknowledged.set(atMs);
+        }
+    }
+
+    private void compareOthers(Program program) {
+        var expected = (BitSet) acknowledged.clone();
+        if (expected.isEmpty()) {
+            return;
+        }
+        PointSource source = program.storage.forQuery();
+        assertThat(source.metricNames()).contains("n", "o");
+        for (Track track : OTHERS) {
+            var missing = (BitSet) expected.clone();
+            source.scan(track, Selection.ALL).forEach((tags, chunk) -> {
+                Points points = chunk.points();
+                IntStream.range(0, points.size()).forEach(i -> missing.clear((int) points.number(i)));
+            });
+            assertThat(missing).as(track.toString()).isEqualTo(new BitSet());
         }
     }
 
     private void change(Consumer<Storage> change) {
         unfinishedChanges++;
         for (int attempt = 0; !succeeds(() -> change.accept(storage())); attempt++) {
-            assertThat(attempt).isLessThan(100);
+            assertThat(attempt).isLessThan(200);
         }
         unfinishedChanges--;
         change.accept(model);
     }
 
     private void convert() {
-        var conversion = new Conversion(
-                new MemoryStore(storage()),
-                disturbed(RowStorage.class, rows),
-                chunks(ChunkStorage.LOG_WEIGHT),
-                disturbed(ChunkTables.class, tables));
+        Program program = program();
+        var conversion =
+                new Conversion(new MemoryStore(program.storage), program.usedRows, program.chunks, program.used);
+        if (depth == 0) {
+            conversion.abandonCopies();
+        }
         conversion.copy((done, total) -> {});
         long missing = conversion.verify((done, total) -> {});
         if (unfinishedChanges == 0) {
             assertThat(missing).isZero();
         }
         conversion.dropRows();
+        if (mayShare) {
+            conversion.shareLog();
+        }
     }
 
     private static boolean succeeds(Runnable request) {
@@ -160,47 +251,50 @@ class StoragePropertyTest {
     }
 
     private Storage storage() {
-        return new ConvertibleStorage(
-                disturbed(RowStorage.class, rows), chunks(), disturbed(ChunkTables.class, tables));
+        return program().storage;
     }
 
-    private ChunkStorage chunks() {
-        return chunks(random.nextBoolean() ? 500 : 100_000);
+    private Program program() {
+        List<Program> ready = programs.stream().filter(one -> one.locks == 0).toList();
+        if (ready.size() < 3) {
+            programs.add(new Program());
+            return programs.get(programs.size() - 1);
+        }
+        return ready.get(random.nextInt(ready.size()));
     }
 
-    /** It never compacts by itself, so it would wait for ever after it has written twice this weight. */
-    private ChunkStorage chunks(long logWeight) {
-        return new ChunkStorage(
-                disturbed(ChunkTables.class, tables),
-                () -> Instant.ofEpochMilli(nowMs++),
-                random::nextLong,
-                compaction -> {},
-                logWeight);
-    }
-
-    private <T> T disturbed(Class<T> type, T real) {
+    private <T> T disturbed(Class<T> type, T real, Program program) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    disturb();
-                    Object result;
+                    int locks = method.getName().matches("state|.*[sS]hared.*") ? 1 : 0;
+                    program.locks += locks;
                     try {
-                        result = method.invoke(real, arguments);
+                        disturb(program);
+                        Object result = method.invoke(real, arguments);
+                        disturb(program);
+                        return result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
+                    } finally {
+                        program.locks -= locks;
                     }
-                    disturb();
-                    return result;
                 }));
     }
 
-    private void disturb() {
-        if (!calm && random.nextInt(80) == 0) {
+    private void disturb(Program program) {
+        if (!calm && random.nextInt(150) == 0) {
+            // Otherwise only this request has failed, as after a timeout.
+            programs.removeIf(one -> one == program && random.nextInt(3) == 0);
             throw new Crash();
         }
-        if (!calm && depth < 2 && random.nextInt(depth == 0 ? 25 : 200) == 0) {
+        if (!calm && depth < 2 && random.nextInt(depth == 0 ? 70 : 600) == 0) {
             depth++;
-            for (int left = random.nextInt(1, 8); left > 0; left--) {
-                act();
+            try {
+                for (int left = random.nextInt(1, 8); left > 0; left--) {
+                    act();
+                }
+            } catch (AssertionError | RuntimeException e) {
+                failures.add(e); // a compaction in the background would hide it
             }
             depth--;
         }

@@ -55,7 +55,8 @@ final class Pipeline implements AutoCloseable {
     /** Creates the tables in this process, for tests that need nothing else of schema. */
     Pipeline withTables() {
         try (Keyspace keyspace = Keyspace.open(StoreAddress.from(new Settings(new String[0], settings)))) {
-            Objects.requireNonNull(new Migrator(keyspace, 1, StorageFormat.CHUNKS).migrate(), "another has the lease");
+            Objects.requireNonNull(
+                    new Migrator(keyspace, 1, StorageFormat.SHARED_LOG).migrate(), "another has the lease");
         }
         return this;
     }

@@ -95,6 +95,18 @@ class PointStoreTest {
                 upkeep.run();
                 change.run();
             }
+            other.conversion().shareLog();
+            for (int i = 0; i < 30; i++) {
+                change.run();
+                assertThat(PlainMap.read(other.storage().forQuery(), Selection.ALL))
+                        .isEqualTo(model.expected(Selection.ALL));
+                if (i % 3 == 0) {
+                    upkeep.run();
+                }
+            }
+            IntStream.range(0, 4).forEach(i -> upkeep.run());
+            assertThat(upkeep.unsettled()).isZero();
+            change.run();
         }
         assertThat(store.conversion().rows().exists()).isFalse();
         assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");

@@ -67,6 +67,14 @@ class SavedKeyspaceTest {
                     "the log is compacted",
                     Pipeline.LONG,
                     () -> schema.http().get("/storage").path("uncompacted").asInt(-1) == 0);
+            assertThat(schema.http().get("/storage").path("sharedLog").asBoolean())
+                    .isFalse();
+            compare(query, answers);
+
+            ProgramProcess sharing =
+                    pipeline.with("STORAGE", "share-log").start("SchemaProgram").awaitHealthy();
+            assertThat(sharing.http().get("/storage").path("sharedLog").asBoolean())
+                    .isTrue();
             compare(query, answers);
         }
     }

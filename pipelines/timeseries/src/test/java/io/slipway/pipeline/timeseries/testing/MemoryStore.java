@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The real storage of chunks on {@link MemoryTables}, or another storage. Thread-safe. */
 public final class MemoryStore implements Store {
+    private static final AtomicLong IDS = new AtomicLong();
+
     private final Storage storage;
     private final TreeSet<String> tagNames = new TreeSet<>();
     private final TreeSet<String> tagValues = new TreeSet<>();
@@ -34,7 +36,7 @@ public final class MemoryStore implements Store {
     private long versionUs;
 
     public MemoryStore() {
-        this(chunksOn(new MemoryTables(StorageFormat.CHUNKS)));
+        this(chunksOn(new MemoryTables(StorageFormat.SHARED_LOG)));
     }
 
     public MemoryStore(Storage storage) {
@@ -44,11 +46,7 @@ public final class MemoryStore implements Store {
     /** A storage that compacts on the thread that writes. */
     public static ChunkStorage chunksOn(ChunkTables tables) {
         return new ChunkStorage(
-                tables,
-                InstantSource.system(),
-                new AtomicLong()::incrementAndGet,
-                Runnable::run,
-                ChunkStorage.LOG_WEIGHT);
+                tables, InstantSource.system(), IDS::incrementAndGet, Runnable::run, ChunkStorage.LOG_WEIGHT);
     }
 
     /** Compacts all that was written, and removes what that replaces. */
@@ -77,12 +75,12 @@ public final class MemoryStore implements Store {
             tagValues.addAll(tags.values());
         });
         points.forEach(point -> Tags.forEachName(point.detail(), tagNames::add));
-        return storage.write(Track.pointsOf(points.get(0).metric()), points);
+        return storage.write(Track.group(points, Track::pointsOf));
     }
 
     @Override
     public CompletionStage<Void> writeEnds(List<StoredPoint> ends) {
-        return storage.write(Track.endsOf(ends.get(0).metric()), ends);
+        return storage.write(Track.group(ends, Track::endsOf));
     }
 
     @Override

@@ -37,6 +37,7 @@ public class MemoryTables implements ChunkTables {
     private final Map<Place, Content> places = new LinkedHashMap<>();
     private final Map<Block, List<byte[]>> blocks = new HashMap<>();
     private final Set<UUID> forgotten = new HashSet<>();
+    private final Map<Long, TreeMap<Long, byte[]>> shared = new TreeMap<>();
     private State state;
     private long pagesRead;
 
@@ -57,6 +58,10 @@ public class MemoryTables implements ChunkTables {
                 .flatMap(List::stream)
                 .mapToLong(part -> part.length)
                 .sum();
+    }
+
+    public synchronized int sharedEntries() {
+        return shared.values().stream().mapToInt(Map::size).sum();
     }
 
     /** How many parts with points were read. */
@@ -102,6 +107,36 @@ public class MemoryTables implements ChunkTables {
     @Override
     public synchronized void trimLog(Track track, Bucket bucket, Versions versions) {
         content(track, bucket).log.subMap(versions.from(), versions.to() + 1).clear();
+    }
+
+    @Override
+    public synchronized CompletableFuture<Void> appendShared(long writer, long version, byte[] entry) {
+        shared.computeIfAbsent(writer, key -> new TreeMap<>()).put(version, entry);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<Long, Long>> sharedHeads() {
+        Map<Long, Long> heads = new TreeMap<>();
+        shared.forEach((writer, entries) -> heads.put(writer, entries.lastKey()));
+        return CompletableFuture.completedFuture(heads);
+    }
+
+    @Override
+    public synchronized void readShared(long writer, Versions versions, LogReader reader) {
+        for (var entry : shared.getOrDefault(writer, new TreeMap<>())
+                .subMap(versions.from(), true, versions.to(), true)
+                .entrySet()) {
+            if (!reader.accept(entry.getKey(), entry.getValue())) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public synchronized void trimShared(long writer, long version) {
+        shared.getOrDefault(writer, new TreeMap<>()).headMap(version, true).clear();
+        shared.values().removeIf(Map::isEmpty);
     }
 
     @Override

@@ -5,10 +5,10 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Series;
-import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
@@ -37,7 +37,7 @@ public final class PlainMap implements RowStorage {
     private boolean exists = true;
 
     /** All that a storage has in a selection, in its order. */
-    public static List<List<Object>> read(Storage storage, Selection selection) {
+    public static List<List<Object>> read(PointSource storage, Selection selection) {
         List<List<Object>> all = new ArrayList<>();
         storage.scan(TRACK, selection).forEach((tags, chunk) -> {
             Points points = chunk.points();

@@ -1,0 +1,195 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The logs and manifests of all tracks, with what a process has read of the shared log since one checkpoint. Points
+ * after the checkpoint are in memory. Earlier ones are in segments; if a manifest lacks these, as after a restore, they
+ * are read from the table. Thread-safe, but only {@link SharedReader} adds entries.
+ */
+final class LogView {
+    /**
+     * What the shared log has for a track and bucket.
+     *
+     * @param earlier the versions up to the checkpoint; null for none
+     */
+    private record Shared(@Nullable Versions earlier, Tail tail) {
+        @Nullable
+        Versions versions(long limit) {
+            return Versions.span(earlier, tail.versions(limit));
+        }
+    }
+
+    private final ChunkTables tables;
+    private final long checkpoint;
+    private final Map<Track, NavigableMap<Bucket, Shared>> shared = new ConcurrentHashMap<>();
+    private final Map<String, String> series = new HashMap<>();
+    private final ManifestCache cache;
+    private final AtomicLong weight = new AtomicLong();
+
+    /** @param checkpoint its version, or 0 before the first */
+    LogView(ChunkTables tables, long checkpoint, Map<Place, Versions> earlier) {
+        this.tables = tables;
+        this.checkpoint = checkpoint;
+        cache = new ManifestCache(tables);
+        earlier.forEach(
+                (place, versions) -> bucketsOf(place.track()).put(place.bucket(), new Shared(versions, new Tail())));
+    }
+
+    private NavigableMap<Bucket, Shared> bucketsOf(Track track) {
+        return shared.computeIfAbsent(track, key -> new ConcurrentSkipListMap<>());
+    }
+
+    void add(long version, byte[] entry) {
+        weight.addAndGet(Tail.POINT_WEIGHT);
+        SharedEntries.read(entry, new SharedEntries.Reader() {
+            @Override
+            public void point(Track track, String of, long atMs, Value value) {
+                String known = series.putIfAbsent(of, of);
+                Tail tail = bucketsOf(track)
+                        .computeIfAbsent(Bucket.of(atMs), bucket -> {
+                            weight.addAndGet(Tail.WEIGHT);
+                            return new Shared(null, new Tail());
+                        })
+                        .tail();
+                tail.add(version, known == null ? of : known, atMs, value);
+                weight.addAndGet(Tail.POINT_WEIGHT + (known == null ? Tail.weight(of) : 0));
+            }
+
+            @Override
+            public void notice(Track track) {
+                cache.changed(track);
+            }
+        });
+    }
+
+    long checkpoint() {
+        return checkpoint;
+    }
+
+    /** The approximate memory for the points after the checkpoint; above 0 if the log has any entry there. */
+    long weight() {
+        return weight.get();
+    }
+
+    /** The tracks that have points in the shared log. */
+    Set<Track> sharedTracks() {
+        return shared.keySet();
+    }
+
+    /** The first and last version of the points that a track has in the shared log up to a limit, by bucket. */
+    Map<Bucket, Versions> sharedVersions(Track track, long limit) {
+        Map<Bucket, Versions> found = new TreeMap<>();
+        shared.getOrDefault(track, Collections.emptyNavigableMap()).forEach((bucket, one) -> {
+            Versions versions = one.versions(limit);
+            if (versions != null) {
+                found.put(bucket, versions);
+            }
+        });
+        return found;
+    }
+
+    /** @param cached whether results that earlier queries have read will do */
+    Set<Track> tracks(boolean cached) {
+        Set<Track> all = new HashSet<>(
+                hasNotices(cached) ? cache.tracks() : tables.tracks().keySet());
+        all.addAll(shared.keySet());
+        return all;
+    }
+
+    /** Only a keyspace whose writers leave notices gets checkpoints. */
+    private boolean hasNotices(boolean wanted) {
+        return wanted && checkpoint > 0;
+    }
+
+    /** As {@link ChunkTables#manifests}, with the shared log. */
+    List<Manifest> manifests(Track track, Bucket first, Bucket last, boolean cached) {
+        List<Manifest> stored =
+                hasNotices(cached) ? cache.manifests(track, first, last) : tables.manifests(track, first, last);
+        NavigableMap<Bucket, Shared> buckets = shared.get(track);
+        if (buckets == null) {
+            return stored;
+        }
+        Map<Bucket, Manifest> all = new TreeMap<>();
+        stored.forEach(one -> all.put(one.bucket(), one));
+        buckets.subMap(first, true, last, true).forEach((bucket, one) -> {
+            Manifest own = all.getOrDefault(bucket, new Manifest(track, bucket, null, List.of()));
+            all.put(bucket, new Manifest(track, bucket, own.written(), one.versions(Long.MAX_VALUE), own.segments()));
+        });
+        return List.copyOf(all.values());
+    }
+
+    /** Those of all buckets, read now. */
+    List<Manifest> manifests(Track track) {
+        return manifests(track, Bucket.of(Selection.ALL.startMs()), Bucket.of(Selection.ALL.endMs()), false);
+    }
+
+    /** That of a bucket, read now; also if it is empty. */
+    Manifest manifest(Track track, Bucket bucket) {
+        List<Manifest> found = manifests(track, bucket, bucket, false);
+        return found.isEmpty() ? new Manifest(track, bucket, null, List.of()) : found.get(0);
+    }
+
+    /** Replays both logs of a bucket, or stops early at the end of a version if they weigh more than a limit. */
+    Changes read(Manifest manifest, Versions versions, SeriesFilter filter, long maxWeight) {
+        Shared one = shared.getOrDefault(manifest.track(), Collections.emptyNavigableMap())
+                .get(manifest.bucket());
+        List<Tail.Replay> replays = new ArrayList<>();
+        boolean inTable = one != null && one.earlier != null && one.earlier.overlaps(versions);
+        if (inTable) {
+            var wanted = new Versions(versions.from(), Math.min(versions.to(), checkpoint));
+            replays.add(readEarlier(manifest, wanted).replay(wanted, filter));
+        }
+        if (one != null) {
+            replays.add(one.tail.replay(versions, filter));
+        }
+        var changes = new Changes(versions, replays, inTable || manifest.wrote(versions));
+        if (manifest.wrote(versions)) {
+            tables.readLog(
+                    manifest.track(),
+                    manifest.bucket(),
+                    versions,
+                    (version, entry) -> changes.apply(version, entry, filter, maxWeight));
+        }
+        return changes.finish();
+    }
+
+    private Tail readEarlier(Manifest manifest, Versions versions) {
+        var tail = new Tail();
+        ChunkTables.LogReader reader = (version, entry) -> {
+            SharedEntries.read(entry, new SharedEntries.Reader() {
+                @Override
+                public void point(Track track, String of, long atMs, Value value) {
+                    if (track.equals(manifest.track()) && Bucket.of(atMs).equals(manifest.bucket())) {
+                        tail.add(version, of.intern(), atMs, value);
+                    }
+                }
+
+                @Override
+                public void notice(Track track) {}
+            });
+            return true;
+        };
+        StoreException.await(tables.sharedHeads()).keySet().stream()
+                .filter(writer -> writer != ChunkTables.CHECKPOINTS)
+                .forEach(writer -> tables.readShared(writer, versions, reader));
+        return tail;
+    }
+}

@@ -1,0 +1,149 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Series;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The format of entries of the shared log, whose kinds follow those of {@link LogEntries}.
+ *
+ * <p>An entry of a process has compressed parts, which are applied in their order. A part has sections, each with a
+ * track and some points without details. The text of a series is only at its first use in a part. A section without
+ * points is a notice: the track has changed in another way.
+ *
+ * <p>A checkpoint has, for each track and bucket, the first and last version of its points in the log.
+ */
+final class SharedEntries {
+    private static final int POINTS = 3;
+    private static final int CHECKPOINT = 4;
+
+    /** From so many points on, a track's own entry costs little more than its points, and needs less memory. */
+    private static final int MAX_POINTS = 1000;
+
+    private static final int MAX_CHARS = 256 * 1024;
+    private static final int PART_BYTES = 256 * 1024;
+
+    /** Gets the content of an entry. */
+    interface Reader {
+        void point(Track track, String series, long atMs, Value value);
+
+        void notice(Track track);
+    }
+
+    private SharedEntries() {}
+
+    /** Whether the points that a write has for one track belong into this log. */
+    static boolean takes(List<StoredPoint> points) {
+        if (points.size() >= MAX_POINTS) {
+            return false;
+        }
+        int chars = 0;
+        for (StoredPoint point : points) {
+            chars += point.series().length();
+            if (!point.detail().isEmpty() || chars > MAX_CHARS) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The parts for the sections of one write. */
+    static List<byte[]> parts(Map<Track, List<StoredPoint>> sections) {
+        List<byte[]> parts = new ArrayList<>();
+        for (var each = sections.entrySet().iterator(); each.hasNext(); ) {
+            var out = new ByteWriter();
+            Map<String, Integer> known = new HashMap<>();
+            long lastMs = 0;
+            while (each.hasNext() && out.size() < PART_BYTES) {
+                var section = each.next();
+                write(section.getKey(), out).count(section.getValue().size());
+                for (StoredPoint point : section.getValue()) {
+                    write(Series.tagsOf(point.series()), known, out).signed(point.atMs() - lastMs);
+                    write(point.value(), out);
+                    lastMs = point.atMs();
+                }
+            }
+            parts.add(new ByteWriter().compressed(out.toArray()).toArray());
+        }
+        return parts;
+    }
+
+    private static ByteWriter write(Track track, ByteWriter out) {
+        return out.text(track.metric()).flag(track.ends());
+    }
+
+    private static ByteWriter write(String series, Map<String, Integer> known, ByteWriter out) {
+        Integer number = known.putIfAbsent(series, known.size() + 1);
+        return number == null ? out.count(0).text(series) : out.count(number);
+    }
+
+    private static void write(Value value, ByteWriter out) {
+        if (value instanceof Value.Whole whole) {
+            out.flag(true).signed(whole.number());
+        } else {
+            out.flag(false).real(value.asDouble());
+        }
+    }
+
+    static byte[] ofParts(List<byte[]> parts) {
+        ByteWriter out = new ByteWriter().count(POINTS);
+        parts.forEach(out::bytes);
+        return out.toArray();
+    }
+
+    static void read(byte[] entry, Reader reader) {
+        for (ByteReader parts = open(entry); parts.hasMore(); ) {
+            var in = new ByteReader(new ByteReader(parts.bytes()).compressed());
+            List<String> known = new ArrayList<>();
+            long atMs = 0;
+            while (in.hasMore()) {
+                var track = new Track(in.text(), in.flag());
+                int points = in.size();
+                if (points == 0) {
+                    reader.notice(track);
+                }
+                for (; points > 0; points--) {
+                    int number = in.size();
+                    if (number == 0) {
+                        known.add(in.text());
+                    }
+                    atMs += in.signed();
+                    Value value = in.flag() ? Value.of(in.signed()) : Value.of(in.real());
+                    reader.point(track, known.get((number == 0 ? known.size() : number) - 1), atMs, value);
+                }
+            }
+        }
+    }
+
+    static byte[] ofCheckpoint(Map<Place, Versions> places) {
+        var out = new ByteWriter();
+        places.forEach((place, versions) -> write(place.track(), out)
+                .signed(place.bucket().startMs())
+                .count(versions.from())
+                .count(versions.to() - versions.from()));
+        return new ByteWriter().count(CHECKPOINT).compressed(out.toArray()).toArray();
+    }
+
+    static Map<Place, Versions> readCheckpoint(byte[] entry) {
+        Map<Place, Versions> places = new LinkedHashMap<>();
+        for (var in = new ByteReader(open(entry).compressed()); in.hasMore(); ) {
+            var place = new Place(new Track(in.text(), in.flag()), new Bucket(in.signed()));
+            long from = in.count();
+            places.put(place, new Versions(from, from + in.count()));
+        }
+        return places;
+    }
+
+    private static ByteReader open(byte[] entry) {
+        var in = new ByteReader(entry);
+        BlockIndex.requireFormat(in.size(), CHECKPOINT);
+        return in;
+    }
+}

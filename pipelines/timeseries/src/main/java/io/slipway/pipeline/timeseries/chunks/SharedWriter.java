@@ -1,0 +1,173 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import io.slipway.pipeline.timeseries.core.Series;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Track;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends to the shared log. One entry is on its way at a time, and the writes that come meanwhile share the next: so
+ * none waits for a timer, and entries get larger as requests get more.
+ *
+ * <p>Readers hold the entries after the checkpoint in memory. If no checkpoint comes, this process stops at its part of
+ * a limit, and tracks use their own logs, which their writers compact. Thread-safe.
+ */
+final class SharedWriter {
+    private static final int ENTRY_BYTES = 512 * 1024;
+
+    /** How often a process looks for a new checkpoint while it writes the weight of the limit. */
+    private static final int LOOKS = 64;
+
+    /** A writer's number is stored as a time. */
+    private static final long NUMBERS = 1L << 47;
+
+    private record Waiting(byte[] part, CompletableFuture<Void> stored) {}
+
+    /** The weight that this process had written when it had reached a version. */
+    private record Mark(long version, long weight) {}
+
+    private final ChunkTables tables;
+    private final LogWriter log;
+    private final long number;
+    private final long maxWeight;
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<Mark> marks = new ArrayDeque<>();
+    private final Set<Integer> counted = new HashSet<>();
+    private boolean appending;
+    private long checkpoint;
+    private long written;
+    private long lookedAt;
+    private long compacted;
+    private long writers = 1;
+
+    /** @param maxWeight the limit for all processes together */
+    SharedWriter(ChunkTables tables, LogWriter log, long random, long maxWeight) {
+        this.tables = tables;
+        this.log = log;
+        number = 1 + Math.floorMod(random, NUMBERS);
+        this.maxWeight = maxWeight;
+    }
+
+    /** Whether points may be appended now. */
+    boolean hasRoom() {
+        return log.lastFormat() == StorageFormat.SHARED_LOG && !isFull();
+    }
+
+    private synchronized boolean isFull() {
+        return (written - compacted) * writers >= maxWeight;
+    }
+
+    /** Tells the caches of all processes of a change of a track that has been made. */
+    void announce(Track track) {
+        if (log.lastFormat() == StorageFormat.SHARED_LOG
+                || StoreException.await(log.state()).format() == StorageFormat.SHARED_LOG) {
+            StoreException.await(append(Map.of(track, List.of())));
+        }
+    }
+
+    /** @param sections points that {@link SharedEntries#takes} accepts, or none for a notice */
+    CompletableFuture<Void> append(Map<Track, List<StoredPoint>> sections) {
+        if (sections.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<Waiting> parts = SharedEntries.parts(sections).stream()
+                .map(part -> new Waiting(part, new CompletableFuture<>()))
+                .toList();
+        boolean first;
+        synchronized (this) {
+            waiting.addAll(parts);
+            sections.values().forEach(points -> written += weight(points));
+            first = !appending;
+            appending = true;
+        }
+        if (first) {
+            appendWaiting();
+        }
+        return CompletableFuture.allOf(parts.stream().map(Waiting::stored).toArray(CompletableFuture[]::new));
+    }
+
+    /** What readers need for them: the points, and once for each checkpoint their series and their tails. */
+    private long weight(List<StoredPoint> points) {
+        long weight = (long) Tail.POINT_WEIGHT * points.size();
+        for (StoredPoint point : points) {
+            String series = Series.tagsOf(point.series());
+            weight += counted.add(series.hashCode()) ? Tail.weight(series) : 0;
+            weight += counted.add(Objects.hash(point.metric(), point.bucket())) ? Tail.WEIGHT : 0;
+        }
+        return weight;
+    }
+
+    private void appendWaiting() {
+        List<Waiting> group = takeGroup();
+        if (group.isEmpty()) {
+            return;
+        }
+        byte[] entry = SharedEntries.ofParts(group.stream().map(Waiting::part).toList());
+        CompletableFuture<?> unused = CompletableFuture.completedFuture(entry)
+                .thenCompose(
+                        bytes -> log.append("the shared log", version -> tables.appendShared(number, version, bytes)))
+                .thenCompose(this::look)
+                .whenComplete((done, error) -> {
+                    appendWaiting();
+                    group.forEach(one -> finish(one.stored, error));
+                });
+    }
+
+    private static void finish(CompletableFuture<Void> stored, @Nullable Throwable error) {
+        if (error == null) {
+            stored.complete(null);
+        } else {
+            stored.completeExceptionally(error);
+        }
+    }
+
+    private synchronized List<Waiting> takeGroup() {
+        List<Waiting> group = new ArrayList<>();
+        for (int bytes = 0; bytes < ENTRY_BYTES && !waiting.isEmpty(); ) {
+            bytes += waiting.element().part.length;
+            group.add(waiting.remove());
+        }
+        appending = !group.isEmpty();
+        return group;
+    }
+
+    private CompletableFuture<Void> look(StorageFormat format) {
+        if (format != StorageFormat.SHARED_LOG) {
+            throw StoreException.retry("the keyspace no longer has a shared log; it was restored from a backup");
+        }
+        return mark() ? tables.sharedHeads().thenAccept(this::learn) : CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns whether it is time to look for a checkpoint. */
+    private synchronized boolean mark() {
+        if (written == lookedAt || (written - lookedAt < maxWeight / LOOKS && !isFull())) {
+            return isFull();
+        }
+        lookedAt = written;
+        marks.add(new Mark(log.lastVersion(), written));
+        return true;
+    }
+
+    private synchronized void learn(Map<Long, Long> heads) {
+        long last = heads.getOrDefault(ChunkTables.CHECKPOINTS, 0L);
+        if (last != checkpoint) {
+            checkpoint = last;
+            counted.clear();
+        }
+        while (!marks.isEmpty() && marks.element().version <= checkpoint) {
+            compacted = marks.remove().weight;
+        }
+        writers = Math.max(
+                1, heads.values().stream().filter(head -> head > checkpoint).count());
+    }
+}

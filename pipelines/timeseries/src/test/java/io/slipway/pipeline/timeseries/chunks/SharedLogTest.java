@@ -1,0 +1,230 @@
+package io.slipway.pipeline.timeseries.chunks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.PointSource;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import io.slipway.pipeline.timeseries.testing.MemoryTables;
+import io.slipway.pipeline.timeseries.testing.PlainMap;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What the shared log costs in accesses to the tables, and how it behaves when parts of it fail. */
+class SharedLogTest {
+    private static final Bucket BUCKET = Bucket.of(0);
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final MemoryTables tables = new MemoryTables(StorageFormat.SHARED_LOG);
+    private final List<String> accesses = new ArrayList<>();
+    private final Deque<Runnable> slowAppends = new ArrayDeque<>();
+    private final Random ids = new Random(1);
+    private boolean slow;
+    private long nowMs = 1;
+    private final ChunkStorage writer = process(ChunkStorage.LOG_WEIGHT);
+    private final ChunkStorage reader = process(ChunkStorage.LOG_WEIGHT);
+
+    private ChunkStorage process(long logWeight) {
+        var watched = (ChunkTables) Proxy.newProxyInstance(
+                ChunkTables.class.getClassLoader(), new Class<?>[] {ChunkTables.class}, (proxy, method, arguments) -> {
+                    accesses.add(method.getName());
+                    Object result = method.invoke(tables, arguments);
+                    return slow && method.getName().equals("appendShared")
+                            ? CompletableFuture.runAsync(() -> {}, slowAppends::add)
+                            : result;
+                });
+        var storage =
+                new ChunkStorage(watched, () -> Instant.ofEpochMilli(nowMs++), ids::nextLong, Runnable::run, logWeight);
+        storage.format().join();
+        return storage;
+    }
+
+    private static List<StoredPoint> point(String metric, long atMs, long value) {
+        return List.of(StoredPoint.read(metric, Tags.parse("s=1"), "", atMs, Value.of(value)));
+    }
+
+    private static Map<Track, List<StoredPoint>> scrape(int metrics, long atMs) {
+        return Track.group(
+                IntStream.range(0, metrics)
+                        .mapToObj(i -> point("m" + i, atMs, i).get(0))
+                        .toList(),
+                Track::pointsOf);
+    }
+
+    private static long countAll(PointSource source) {
+        long[] points = {0};
+        source.metricNames()
+                .forEach(metric -> source.scan(Track.pointsOf(metric), Selection.ALL)
+                        .forEach((tags, chunk) -> points[0] += chunk.count()));
+        return points[0];
+    }
+
+    private List<String> values() {
+        return PlainMap.read(reader.forQuery(), Selection.ALL).stream()
+                .map(point -> point.get(3).toString())
+                .toList();
+    }
+
+    private void round(Duration keepReplaced) {
+        process(ChunkStorage.LOG_WEIGHT).upkeep(Duration.ZERO, keepReplaced).run();
+    }
+
+    @Test
+    void aWriteOfManyMetricsIsOneEntry() {
+        accesses.clear();
+
+        assertThat(writer.write(scrape(400, 1))).isCompleted();
+
+        assertThat(accesses).containsOnlyOnce("appendShared").hasSizeLessThanOrEqualTo(3);
+        assertThat(countAll(reader)).isEqualTo(400);
+    }
+
+    @Test
+    void writesThatComeDuringAnAppendShareTheNextAndKeepTheirOrder() {
+        slow = true;
+        CompletionStage<Void> first = writer.write(PlainMap.TRACK, point("m", 1, 1));
+        List<CompletionStage<Void>> later = IntStream.rangeClosed(2, 50)
+                .mapToObj(value -> writer.write(PlainMap.TRACK, point("m", 2, value)))
+                .toList();
+
+        assertThat(first).isNotDone();
+        slowAppends.remove().run();
+        assertThat(first).isCompleted();
+        assertThat(later).allSatisfy(write -> assertThat(write).isNotDone());
+        slowAppends.remove().run();
+
+        assertThat(later).allSatisfy(write -> assertThat(write).isCompleted());
+        assertThat(tables.sharedEntries()).isEqualTo(2);
+        assertThat(values()).containsExactly("1", "50");
+    }
+
+    @Test
+    void aQueryOfManyMetricsOnlyReadsWhatIsNew() {
+        writer.write(scrape(20, 1));
+        round(HOUR);
+        assertThat(countAll(reader.forQuery())).isEqualTo(20);
+        writer.write(scrape(20, 2));
+        accesses.clear();
+
+        assertThat(countAll(reader.forQuery())).isEqualTo(40);
+
+        assertThat(accesses).containsExactly("sharedHeads", "readShared", "sharedHeads");
+    }
+
+    @Test
+    void aQuerySeesLargeWritesAndDeletionsOfAnotherProcess() {
+        round(HOUR);
+        assertThat(countAll(reader.forQuery())).isZero();
+        assertThat(values()).isEmpty();
+
+        writer.write(
+                PlainMap.TRACK,
+                IntStream.range(0, 1000).mapToObj(i -> point("m", i, i).get(0)).toList());
+        assertThat(tables.tracks()).containsKey(PlainMap.TRACK);
+        assertThat(countAll(reader.forQuery())).isEqualTo(1000);
+        writer.compact(PlainMap.TRACK);
+        writer.delete(PlainMap.TRACK, List.of(Deletion.between("s=1", 1, 999)));
+        assertThat(values()).containsExactly("0");
+        writer.clear(PlainMap.TRACK, BUCKET);
+        assertThat(values()).isEmpty();
+    }
+
+    @Test
+    void withoutCheckpointsTheLogStopsGrowingAndAfterOneItIsUsedAgain() {
+        ChunkStorage busy = process(10_000);
+        IntStream.range(0, 200).forEach(atMs -> busy.write(scrape(10, atMs)));
+
+        assertThat(new SharedReader(tables, InstantSource.system()).view().weight())
+                .isBetween(40_000L, 50_000L);
+        assertThat(countAll(reader.forQuery())).isEqualTo(2000);
+
+        round(HOUR);
+        busy.write(scrape(10, 200));
+        accesses.clear();
+        busy.write(scrape(10, 201));
+        assertThat(accesses).doesNotContain("append");
+    }
+
+    @Test
+    void aFullLogIsCompactedBeforeItsTime() {
+        Upkeep upkeep = process(1000).upkeep(HOUR, HOUR);
+        upkeep.run();
+        writer.write(scrape(1, 1));
+        upkeep.compactSharedLog();
+        assertThat(tables.blockCount()).isZero();
+
+        writer.write(scrape(10, 2));
+        upkeep.compactSharedLog();
+
+        assertThat(tables.blockCount()).isEqualTo(10);
+    }
+
+    /** A backup copies nodes and tables at different times. */
+    @Test
+    void pointsOutliveTheLossOfARecentSegment() {
+        writer.write(PlainMap.TRACK, point("m", 1, 1));
+        round(HOUR);
+        tables.forget(
+                PlainMap.TRACK,
+                BUCKET,
+                tables.manifest(PlainMap.TRACK, BUCKET).segments().get(0).id());
+
+        assertThat(values()).containsExactly("1");
+        new MemoryStore(writer).compact();
+        assertThat(tables.sharedEntries()).isOne();
+        assertThat(values()).containsExactly("1");
+    }
+
+    @Test
+    void aDamagedMetricKeepsItsPointsInTheLogAndHoldsUpNoOther() {
+        writer.write(PlainMap.TRACK, point("m", 1, 1));
+        new MemoryStore(writer).compact();
+        tables.deleteBlock(
+                tables.manifest(PlainMap.TRACK, BUCKET).segments().get(0).id(), 0);
+        writer.write(PlainMap.TRACK, point("m", 2, 2));
+        writer.write(scrape(1, 2));
+
+        for (int round = 0; round < 3; round++) {
+            assertThatThrownBy(() -> round(Duration.ZERO)).hasMessageContaining("metric m in the 28 days");
+        }
+
+        assertThat(tables.manifest(Track.pointsOf("m0"), BUCKET).segments())
+                .allMatch(Segment::isFinal)
+                .hasSize(1);
+        assertThat(PlainMap.read(reader, new Selection(2, 2, Selection.ANY_SERIES)))
+                .hasSize(1);
+    }
+
+    @Test
+    void aKeyspaceOfTheEarlierFormatGetsNoEntries() {
+        var earlier = new MemoryTables(StorageFormat.CHUNKS);
+        var store = new MemoryStore(MemoryStore.chunksOn(earlier));
+
+        store.write(point("m", 1, 1));
+        store.write(point("m", 2, 2));
+        store.delete("m", 1, 1, Selection.ANY_SERIES);
+        store.compact();
+
+        assertThat(earlier.sharedEntries()).isZero();
+        assertThat(countAll(store.storage().forQuery())).isOne();
+    }
+}
