@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The operations of the schema app's plans {@code convert} and {@code share-log}. Only definitions from 0.3.0 on have the libraries for this
- * class. Thread-safe.
+ * The operations of the schema app's plans {@code convert} and {@code share-log}. Only definitions from 0.3.0 on have
+ * the libraries for this class. Thread-safe.
  *
  * @param others the other installations that use the keyspace
  */

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 
 /** All endpoints of the query program, by path. Thread-safe. */
 final class DataApi implements Endpoint, AutoCloseable {
@@ -35,7 +34,7 @@ final class DataApi implements Endpoint, AutoCloseable {
     private final PrometheusApi prometheus;
     private final RollupsApi rollups;
     private final SinksApi sinks;
-    private final LongSupplier pointsInFuture;
+    private final Store store;
     private final LongAdder received = new LongAdder();
 
     DataApi(
@@ -56,7 +55,7 @@ final class DataApi implements Endpoint, AutoCloseable {
         prometheus = new PrometheusApi(store, clock, maxPoints);
         this.rollups = new RollupsApi(rollups);
         sinks = new SinksApi(reports, clock);
-        pointsInFuture = store::pointsInFuture;
+        this.store = store;
     }
 
     @Override
@@ -88,7 +87,8 @@ final class DataApi implements Endpoint, AutoCloseable {
     Map<String, Object> counters() {
         Map<String, Object> counters = queries.counters();
         counters.computeIfPresent("pointsWritten", (name, count) -> (long) count + received.sum());
-        counters.put("pointsInFuture", pointsInFuture.getAsLong());
+        counters.put("pointsInFuture", store.pointsInFuture());
+        counters.put("losses", store.losses().counts());
         return counters;
     }
 

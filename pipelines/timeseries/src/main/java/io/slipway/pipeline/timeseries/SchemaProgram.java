@@ -24,6 +24,7 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.watch.LossWatch;
 import io.slipway.pipeline.timeseries.watch.TopicWatch;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Retry;
@@ -53,6 +54,7 @@ public final class SchemaProgram {
     private final ProgramStatus status = new ProgramStatus("schema", InstantSource.system());
     private final Placement placement;
     private final TopicWatch watch;
+    private final LossWatch losses;
     private final Registration registration;
     private final RetentionRules rules;
     private final List<String> alsoFor;
@@ -71,6 +73,7 @@ public final class SchemaProgram {
         registration = new Registration(
                 placement, Set.copyOf(settings.list("KAFKA_TOPIC")), settings.text("RETENTION", ""), System.getenv());
         watch = new TopicWatch(settings, placement.name(), System.getenv(), InstantSource.system());
+        losses = new LossWatch(settings, placement.name());
         keeper = new StorageKeeper(settings, placement);
     }
 
@@ -139,7 +142,7 @@ public final class SchemaProgram {
     /** The answer to the leader's question for the list of problems. */
     private String warnings() {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        Stream.of(watch.warnings(), retentionWarnings, keeper.warnings())
+        Stream.of(watch.warnings(), retentionWarnings, keeper.warnings(), losses.warnings())
                 .flatMap(List::stream)
                 .forEach(report.putArray("warnings")::add);
         return report.toString();
@@ -155,6 +158,7 @@ public final class SchemaProgram {
         status.done();
         Daemons.start("upkeep", () -> keeper.run(program));
         program.closeAtEnd(watch.start(points.watchTables(), () -> placement.group(keyspace)));
+        program.closeAtEnd(losses.start(points.losses(), points.watchTables(), true));
         if (!rules.rules().isEmpty()) {
             expire(points);
         }
@@ -230,6 +234,9 @@ public final class SchemaProgram {
         counters.put("schemaVersion", outcome == null ? null : outcome.version());
         counters.put("done", outcome != null);
         counters.putAll(watch.counters());
+        if (outcome != null) {
+            counters.put("losses", keeper.store().losses().counts());
+        }
         return counters;
     }
 }

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real 0.2.0 with a pipeline under load is upgraded, rolled back, upgraded for good, and its points are converted. */
+/**
+ * A real 0.2.0 with a pipeline under load is upgraded, rolled back, upgraded for good, and its points are converted.
+ */
 @Needs({Need.HISTORY, Need.LOOPBACK_ADDRESSES})
 @SystemTest(part = Part.SERVICES)
 @LongTest(guards = "timeseries")

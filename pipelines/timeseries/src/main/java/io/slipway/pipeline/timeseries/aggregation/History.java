@@ -11,8 +11,12 @@ import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.TextOrder;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +44,29 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
     /** Reads series by series. */
     public Cursor scan(String metric, Selection selection) {
         // First, because points are deleted only after their roll-ups are written.
-        Cursor points = storage.scan(Track.pointsOf(metric), selection);
+        return withRollUps(
+                metric, selection, storage.scan(Track.pointsOf(metric), selection), (overlap, points, rolled) -> {
+                    if (overlap.replaced()) {
+                        return Chunk.of(overlap.series(), points);
+                    }
+                    return overlap.changes() ? rolled.with(overlap.summary(), stamp) : rolled;
+                });
+    }
+
+    /**
+     * Reads those of a metric's points that are in no roll-up's interval.
+     *
+     * @param overlaps gets the others, series by series
+     */
+    public Cursor outsideRollUps(String metric, Selection selection, Cursor points, Consumer<Overlap> overlaps) {
+        return withRollUps(metric, selection, points, (overlap, inside, rolled) -> {
+                    overlaps.accept(overlap);
+                    return rolled;
+                })
+                .map(chunk -> chunk instanceof RolledUp ? null : chunk);
+    }
+
+    private Cursor withRollUps(String metric, Selection selection, Cursor points, Choice choice) {
         List<RollUps> all = RollUps.of(metric, metrics);
         if (all.isEmpty()) {
             return points;
@@ -49,7 +75,27 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
         List<Cursor> rolled = all.stream()
                 .map(one -> RolledUp.scan(later, one, selection, stamp))
                 .toList();
-        return new Cursor(new Merged(points, Cursor.interleaved(rolled)));
+        // After the other parts, because a roll-up that gets late points changes its span first.
+        Map<RollUps, Cursor> spans = new HashMap<>();
+        return new Cursor(new Merged(points, Cursor.interleaved(rolled), (inside, interval) -> {
+            var rollUps = new RollUps(metric, interval.endMs() - interval.startMs() + 1);
+            Points span = spans.computeIfAbsent(
+                            rollUps,
+                            key -> later.scan(
+                                    Track.pointsOf(key.name(RollUps.Part.SPAN)),
+                                    new Selection(
+                                            key.startOf(selection.startMs()), selection.endMs(), selection.filter())))
+                    .take(interval.series(), interval.startMs(), interval.startMs(), null);
+            Overlap overlap = Overlap.of(rollUps, interval, span.size() == 0 ? null : span.value(0), inside);
+            return choice.of(overlap, inside, interval);
+        }));
+    }
+
+    /** What is read for an interval with both points and a roll-up. */
+    @FunctionalInterface
+    private interface Choice {
+        @Nullable
+        Chunk of(Overlap overlap, Points points, RolledUp rolled);
     }
 
     /** Reads any length of time in little memory. Chunks of a series are in order, but others come between them. */
@@ -89,11 +135,9 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
                 .map(Track::pointsOf);
     }
 
-    /**
-     * An interval can have both points and a roll-up: before the points are deleted, or if some came late. Whichever
-     * stands for more points counts, so that nothing is counted twice.
-     */
-    private record Merged(Cursor points, Cursor rolled) implements Cursor.Chunks {
+    /** @param both makes one chunk of the points in an interval and its roll-up */
+    private record Merged(Cursor points, Cursor rolled, BiFunction<Points, RolledUp, @Nullable Chunk> both)
+            implements Cursor.Chunks {
         @Override
         public @Nullable Chunk next() {
             Chunk raw = points.peek();
@@ -112,7 +156,7 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
             }
             Points inside = points.take(raw.series(), interval.startMs(), interval.endMs(), null);
             rolled.next();
-            return inside.size() >= interval.count() ? Chunk.of(raw.series(), inside) : interval;
+            return both.apply(inside, interval);
         }
     }
 }

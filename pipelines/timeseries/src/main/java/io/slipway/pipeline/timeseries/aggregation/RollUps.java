@@ -24,27 +24,30 @@ public record RollUps(String metric, long intervalMs) {
     private static final Pattern LABEL = Pattern.compile("([1-9]\\d{0,3})([mhd])");
     private static final Map<String, Long> UNITS_MS = Map.of("m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
-    /** The metrics of roll-ups. Releases before 0.3.0 wrote no sum and no last value. */
+    /** The metrics of roll-ups. Releases before 0.3.0 wrote no sum and no last value, and 0.3.0 no span. */
     public enum Part {
         AVG,
         MIN,
         MAX,
         SUM,
         LAST,
-        COUNT;
+        /** When the first and the last point were, after the start: the first time, times the length, plus the last. */
+        SPAN,
+        COUNT
+    }
 
-        /** Its value for an interval. */
-        public Value of(Summary points) {
-            return Value.finite(
-                    switch (this) {
-                        case AVG -> points.sum() / points.count();
-                        case MIN -> points.min();
-                        case MAX -> points.max();
-                        case SUM -> points.sum();
-                        case LAST -> points.last();
-                        case COUNT -> (double) points.count();
-                    });
-        }
+    /** The value of a part for the points of an interval. */
+    public Value value(Part part, Summary points) {
+        long startMs = startOf(points.firstMs());
+        return switch (part) {
+            case AVG -> Value.finite(points.sum() / points.count());
+            case MIN -> Value.finite(points.min());
+            case MAX -> Value.finite(points.max());
+            case SUM -> Value.finite(points.sum());
+            case LAST -> Value.finite(points.last());
+            case SPAN -> Value.of((points.firstMs() - startMs) * intervalMs + points.lastMs() - startMs);
+            case COUNT -> Value.of(points.count());
+        };
     }
 
     /** The names that {@link #of} may be looking for. */

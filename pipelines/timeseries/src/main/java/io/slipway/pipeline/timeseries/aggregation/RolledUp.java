@@ -74,6 +74,17 @@ record RolledUp(String series, long startMs, long endMs, Summary summary) implem
         }
     }
 
+    /** The same interval with other points. */
+    RolledUp with(Summary points, History.Stamp stamp) {
+        double value = stamp == History.Stamp.START ? points.sum() / points.count() : points.last();
+        return new RolledUp(
+                series,
+                startMs,
+                endMs,
+                new Summary(
+                        firstMs(), lastMs(), points.count(), points.sum(), points.min(), points.max(), value, value));
+    }
+
     private static double at(Points points, long atMs, double otherwise) {
         int index = points.indexOf(atMs, "");
         return index < 0 ? otherwise : points.number(index);

@@ -7,6 +7,7 @@ import io.slipway.pipeline.timeseries.chunks.ConvertibleStorage;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Layouts;
+import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -36,6 +37,7 @@ public final class PointStore implements Store, AutoCloseable {
     private final RollupStore rollups;
     private final SinkReports sinkReports;
     private final FuturePoints future = new FuturePoints(InstantSource.system());
+    private final Losses losses = new Losses();
     private final MetricTable metrics;
     private final TagTable tags;
     private final CassandraRows rows;
@@ -136,6 +138,11 @@ public final class PointStore implements Store, AutoCloseable {
     }
 
     @Override
+    public Losses losses() {
+        return losses;
+    }
+
+    @Override
     public long pointsInFuture() {
         return future.count();
     }
@@ -147,7 +154,10 @@ public final class PointStore implements Store, AutoCloseable {
 
     @Override
     public CompletionStage<Void> write(List<StoredPoint> points) {
-        return write(points, Track::pointsOf).thenRun(() -> future.note(points));
+        return write(points, Track::pointsOf).thenRun(() -> {
+            future.note(points);
+            losses.checkTimes(points);
+        });
     }
 
     @Override

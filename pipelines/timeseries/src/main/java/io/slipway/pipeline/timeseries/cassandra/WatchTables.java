@@ -4,13 +4,21 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.slipway.pipeline.timeseries.core.Loss;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Keeps the warnings about sinks, and which dead letters are closed. Throws {@code StoreException}s. Thread-safe. */
+/**
+ * Keeps the warnings about sinks and losses, and which dead letters are closed. Throws {@code StoreException}s.
+ * Thread-safe.
+ */
 public final class WatchTables {
+    /** Begins the key of an installation's losses in the table of warnings. No topic has this character. */
+    private static final String LOSSES = "#";
+
     private final CqlSession session;
     private final String keyspace;
 
@@ -26,6 +34,33 @@ public final class WatchTables {
                 topic,
                 group,
                 warnings);
+    }
+
+    /** Replaces an installation's problem about a loss. */
+    public void reportLoss(String installation, Loss loss, String problem, Duration life) {
+        execute(
+                "INSERT INTO " + keyspace + ".sink_warnings (topic, consumer_group, warnings) VALUES (?, ?, ?)"
+                        + " USING TTL " + life.toSeconds(),
+                LOSSES + installation,
+                loss.label(),
+                List.of(problem + "."));
+    }
+
+    /** Ends that problem. */
+    public void forgetLoss(String installation, Loss loss) {
+        execute(
+                "DELETE FROM " + keyspace + ".sink_warnings WHERE topic = ? AND consumer_group = ?",
+                LOSSES + installation,
+                loss.label());
+    }
+
+    /** An installation's problems about losses, without their last full stop. */
+    public List<String> losses(String installation) {
+        return execute("SELECT warnings FROM " + keyspace + ".sink_warnings WHERE topic = ?", LOSSES + installation)
+                .stream()
+                .flatMap(row -> Objects.requireNonNull(row.getList(0, String.class)).stream())
+                .map(problem -> problem.substring(0, problem.length() - 1))
+                .toList();
     }
 
     /** None in a keyspace that has not been migrated yet. */

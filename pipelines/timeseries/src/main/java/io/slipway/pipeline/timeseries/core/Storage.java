@@ -43,7 +43,9 @@ public interface Storage extends PointSource {
         return series(track, selection);
     }
 
-    /** Returns when no query finds the points. A deletion that has found none calls it too, since it may be repeated. */
+    /**
+     * Returns when no query finds the points. A deletion that has found none calls it too, since it may be repeated.
+     */
     void delete(Track track, List<Deletion> deletions);
 
     /** Removes the points of a selection that lies in one bucket. */

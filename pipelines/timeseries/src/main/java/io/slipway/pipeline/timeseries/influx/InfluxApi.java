@@ -1,5 +1,7 @@
 package io.slipway.pipeline.timeseries.influx;
 
+import io.slipway.pipeline.timeseries.core.Loss;
+import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -16,7 +18,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * The write requests of InfluxDB 1 ({@code /write}) and 2 ({@code /api/v2/write}). Status codes are those that clients
@@ -34,12 +38,15 @@ public final class InfluxApi implements Endpoint {
     private final Store store;
     private final InstantSource clock;
     private final LongAdder written;
+    private final Merges merges;
+    private final AtomicInteger withoutTime = new AtomicInteger();
 
     /** @param written counts the stored points */
     public InfluxApi(Store store, InstantSource clock, LongAdder written) {
         this.store = store;
         this.clock = clock;
         this.written = written;
+        merges = new Merges(store.losses());
     }
 
     @Override
@@ -92,10 +99,24 @@ public final class InfluxApi implements Endpoint {
     private Response write(Request request, byte[] body, Precision precision) throws IOException {
         var writer = new PointWriter(store);
         List<Point> batch = new ArrayList<>();
-        var lines = new LineProtocol(body, precision, clock.millis(), points -> {
-            batch.addAll(points);
-            if (batch.size() >= PointWriter.BATCH_POINTS) {
-                flush(writer, batch);
+        String database = request.query().getOrDefault(request.path().equals(V2) ? "bucket" : "db", "");
+        var lines = new LineProtocol(body, precision, clock.millis(), new LineProtocol.Reader() {
+            @Override
+            public void point(Point point, long series, int nanos) {
+                // No line without a time repeats another.
+                merges.checkTime(point, series, nanos < 0 ? withoutTime.decrementAndGet() : nanos);
+                if (!database.isEmpty()) {
+                    merges.checkDatabase(point, series, database);
+                }
+                batch.add(point);
+                if (batch.size() == PointWriter.BATCH_POINTS) {
+                    flush(writer, batch);
+                }
+            }
+
+            @Override
+            public void text(Supplier<String> series) {
+                store.losses().add(Loss.TEXT_FIELD, 1, series);
             }
         });
         lines.parse();

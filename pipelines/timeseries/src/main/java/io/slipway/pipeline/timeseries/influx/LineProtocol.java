@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.influx;
 
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.io.ByteArrayInputStream;
@@ -14,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +29,27 @@ import org.jspecify.annotations.Nullable;
 final class LineProtocol {
     private static final int MAX_PROBLEMS = 20;
 
+    /** As in {@code path=C:\,host=c}, where a backslash at the end of a value escapes the comma before a tag. */
+    private static final Pattern SWALLOWED_TAG = Pattern.compile("\\\\,[^=\\\\]+=");
+
+    /** Gets the content of each valid line. */
+    interface Reader {
+        /**
+         * @param series a hash of its metric and tags
+         * @param nanos those beyond the millisecond; negative if the line has no time
+         */
+        void point(Point point, long series, int nanos);
+
+        /** Gets a field that is left out, as the text of its series. */
+        void text(Supplier<String> series);
+    }
+
     /** Has a character for each byte of UTF-8, so that one umlaut does not double the size of a large body. */
     private final String text;
 
     private final Precision precision;
     private final long nowMs;
-    private final Consumer<List<Point>> points;
+    private final Reader points;
     private final List<String> problems = new ArrayList<>();
     private int at;
     private int line = 1;
@@ -43,13 +60,14 @@ final class LineProtocol {
 
     private String measurement = "";
     private Tags tags = Tags.NONE;
+    private long hashOfTags;
+    private int nanos;
 
     /**
      * @param nowMs the time of lines without one
-     * @param points gets the points of each line
      * @throws IOException if the body is not UTF-8
      */
-    LineProtocol(byte[] body, Precision precision, long nowMs, Consumer<List<Point>> points) throws IOException {
+    LineProtocol(byte[] body, Precision precision, long nowMs, Reader points) throws IOException {
         try (var decoded = new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8.newDecoder())) {
             decoded.transferTo(Writer.nullWriter());
         }
@@ -84,8 +102,7 @@ final class LineProtocol {
                 int first = line;
                 int start = at;
                 try {
-                    List<Point> parsed = line();
-                    points.accept(parsed);
+                    line();
                 } catch (IllegalArgumentException e) {
                     rejected++;
                     if (problems.size() < MAX_PROBLEMS) {
@@ -108,20 +125,26 @@ final class LineProtocol {
         return at >= text.length() || text.charAt(at) == '\n' || text.charAt(at) == '\r';
     }
 
-    private List<Point> line() {
+    private void line() {
         if (!head.isEmpty() && text.startsWith(head, at)) {
             at += head.length();
         } else {
             readHead();
         }
         skipSpaces();
-        Map<String, Value> fields = fields();
+        List<String> texts = new ArrayList<>(0);
+        Map<String, Value> fields = fields(texts);
         skipSpaces();
+        nanos = -1;
         long atMs = isAtEnd() ? nowMs : time();
         List<Point> parsed = new ArrayList<>(fields.size());
-        fields.forEach((field, value) -> parsed.add(
-                new Point(field.equals("value") ? measurement : measurement + "." + field, tags, atMs, value)));
-        return parsed;
+        fields.forEach((field, value) -> parsed.add(new Point(metric(field), tags, atMs, value)));
+        parsed.forEach(point -> points.point(point, hashOfTags + Tags.hash(point.metric()), nanos));
+        texts.forEach(field -> points.text(() -> new Series(metric(field), tags).text()));
+    }
+
+    private String metric(String field) {
+        return field.equals("value") ? measurement : measurement + "." + field;
     }
 
     private void readHead() {
@@ -133,7 +156,14 @@ final class LineProtocol {
             at++;
             String name = name("=, ", "tag", "");
             expect('=', "after tag ", name);
-            if (found.put(name, name(", ", "value of tag ", name)) != null) {
+            int start = at;
+            String value = name(", ", "value of tag ", name);
+            if (value.indexOf(',') >= 0
+                    && SWALLOWED_TAG.matcher(text).region(start, at).find()) {
+                throw new IllegalArgumentException("the value of tag " + name + " is '" + value
+                        + "'; expected no backslash at the end of a value, and one before each '=' in it");
+            }
+            if (found.put(name, value) != null) {
                 throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
             }
         }
@@ -142,6 +172,7 @@ final class LineProtocol {
         }
         expect(' ', "before the fields", "");
         tags = Tags.of(found);
+        hashOfTags = 31 * Tags.hash(tags.text());
         head = text.substring(from, at);
     }
 
@@ -194,8 +225,8 @@ final class LineProtocol {
         return part;
     }
 
-    /** Returns the fields that can be stored. */
-    private Map<String, Value> fields() {
+    /** Returns the fields that can be stored, and adds the names of the others to a list. */
+    private Map<String, Value> fields(List<String> texts) {
         Map<String, Value> fields = new TreeMap<>();
         while (true) {
             String name = name("=, ", "name of a field", "");
@@ -203,6 +234,8 @@ final class LineProtocol {
             Value value = !isAtEnd() && text.charAt(at) == '"' ? skipText(name) : number(name);
             if (value != null) {
                 fields.put(name, value);
+            } else {
+                texts.add(name);
             }
             if (isAtEnd() || text.charAt(at) != ',') {
                 return fields;
@@ -274,7 +307,9 @@ final class LineProtocol {
             throw new IllegalArgumentException("the timestamp is '" + token + "', expected a whole number");
         }
         try {
-            return precision.toMs(Long.parseLong(token));
+            long time = Long.parseLong(token);
+            nanos = precision.nanos(time);
+            return precision.toMs(time);
         } catch (ArithmeticException | NumberFormatException e) {
             throw new IllegalArgumentException("the timestamp " + token + " is out of range; check the precision", e);
         }

@@ -33,6 +33,11 @@ enum Precision {
                 });
     }
 
+    /** The nanoseconds of a timestamp that {@link #toMs} leaves out. */
+    int nanos(long time) {
+        return (int) (Math.floorMod(time, divisor) * (1_000_000 / divisor));
+    }
+
     /** Converts a timestamp to milliseconds. */
     long toMs(long time) {
         return Math.floorDiv(Math.multiplyExact(time, factor), divisor);

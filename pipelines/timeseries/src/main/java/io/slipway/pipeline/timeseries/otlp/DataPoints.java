@@ -25,8 +25,11 @@ import java.util.TreeMap;
 record DataPoints(String name, Map<String, String> tags, boolean delta) {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** @param isEnd whether it ends its series instead of having a value */
-    record Sample(Point point, boolean isEnd) {}
+    /**
+     * @param nanos those of its time beyond the millisecond
+     * @param isEnd whether it ends its series instead of having a value
+     */
+    record Sample(Point point, int nanos, boolean isEnd) {}
 
     List<Sample> of(NumberDataPoint point) {
         var samples = new Samples(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
@@ -83,6 +86,7 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
         final boolean ended;
         private final Map<String, String> common;
         private final long atMs;
+        private final int nanos;
 
         Samples(List<KeyValue> attributes, long atNanos, int flags) {
             if (name.isEmpty() || atNanos == 0) {
@@ -96,6 +100,7 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
                 common.put("source", "otlp"); // each point needs a tag
             }
             atMs = Long.divideUnsigned(atNanos, NANOS_PER_MS);
+            nanos = (int) Long.remainderUnsigned(atNanos, NANOS_PER_MS);
             ended = (flags & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
         }
 
@@ -118,7 +123,7 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
         private void add(String suffix, Map<String, String> more, Value value, boolean isEnd) {
             var own = new TreeMap<>(common);
             own.putAll(more);
-            all.add(new Sample(new Point(name + suffix, Tags.of(own), atMs, value), isEnd));
+            all.add(new Sample(new Point(name + suffix, Tags.of(own), atMs, value), nanos, isEnd));
         }
     }
 }

@@ -17,7 +17,11 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
 import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import io.opentelemetry.proto.resource.v1.Resource;
+import io.slipway.pipeline.timeseries.core.Loss;
+import io.slipway.pipeline.timeseries.core.Losses;
+import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Tags;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -37,13 +41,17 @@ final class MetricsMessage {
     private static final int MAX_PROBLEMS = 20;
 
     private final BiConsumer<List<Point>, List<Point>> batches;
+    private final Losses losses;
+    private final Merges merges;
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<Point> points = new ArrayList<>();
     private final List<Point> ends = new ArrayList<>();
     private long rejected;
 
     /** @param batches gets points and the ends of series, and may not keep the lists */
-    MetricsMessage(BiConsumer<List<Point>, List<Point>> batches) {
+    MetricsMessage(Losses losses, Merges merges, BiConsumer<List<Point>, List<Point>> batches) {
+        this.losses = losses;
+        this.merges = merges;
         this.batches = batches;
     }
 
@@ -109,13 +117,21 @@ final class MetricsMessage {
                 problem(
                         series.name(),
                         "only count and sum of an exponential histogram are stored; use explicit buckets");
+                losses.add(Loss.HISTOGRAM, 1, series::name);
                 yield series.of(ExponentialHistogramDataPoint.parseFrom(point));
             }
         };
     }
 
     private void add(List<DataPoints.Sample> samples) {
-        samples.forEach(sample -> (sample.isEnd() ? ends : points).add(sample.point()));
+        for (DataPoints.Sample sample : samples) {
+            Point point = sample.point();
+            (sample.isEnd() ? ends : points).add(point);
+            if (!sample.isEnd()) {
+                merges.checkTime(
+                        point, Tags.hash(point.metric() + "{" + point.tags().text()), sample.nanos());
+            }
+        }
         if (points.size() + ends.size() >= BATCH_POINTS) {
             flush();
         }

@@ -2,6 +2,8 @@ package io.slipway.pipeline.timeseries.prometheus;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
+import io.slipway.pipeline.timeseries.core.Loss;
+import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -27,15 +29,18 @@ final class WriteMessage {
     private static final int TIME_SERIES = 1;
     private static final int LABELS = 1;
     private static final int SAMPLES = 2;
+    private static final int HISTOGRAMS = 4;
     private static final int MAX_PROBLEMS = 20;
 
     private record Sample(double value, long atMs) {}
 
     private final BiConsumer<List<Point>, List<Point>> points;
+    private final Losses losses;
     private final List<String> problems = new ArrayList<>();
 
     /** @param points gets the points and the ends of each series, those of a long one in parts */
-    WriteMessage(BiConsumer<List<Point>, List<Point>> points) {
+    WriteMessage(Losses losses, BiConsumer<List<Point>, List<Point>> points) {
+        this.losses = losses;
         this.points = points;
     }
 
@@ -61,9 +66,11 @@ final class WriteMessage {
     private void series(CodedInputStream in) throws IOException {
         var labels = new TreeMap<String, String>();
         List<Sample> samples = new ArrayList<>();
+        int histograms = 0;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int field = WireFormat.getTagFieldNumber(tag);
             if (field != LABELS && field != SAMPLES) {
+                histograms += field == HISTOGRAMS ? 1 : 0;
                 in.skipField(tag);
                 continue;
             }
@@ -75,6 +82,7 @@ final class WriteMessage {
             }
             in.popLimit(before);
         }
+        losses.add(Loss.HISTOGRAM, histograms, () -> labels.getOrDefault(NAME, "one without a name"));
         add(labels, samples);
     }
 

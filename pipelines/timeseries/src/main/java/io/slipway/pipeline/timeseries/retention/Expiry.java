@@ -1,14 +1,18 @@
 package io.slipway.pipeline.timeseries.retention;
 
+import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.aggregation.RollUps;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.Loss;
+import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.Summary;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -16,17 +20,19 @@ import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.query.PointWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
  * Removes points that are too old, and first writes their {@link RollUps} if the rule wants them.
  *
- * <p>It can be interrupted at any time. An interval that has a count is complete, and points that are still there, or
- * arrive late, do not change it. Not thread-safe.
+ * <p>It can be interrupted at any time. An interval that has a count is complete; {@link Overlap} tells what points
+ * that are still there, or arrive late, mean for it. Not thread-safe.
  */
 public final class Expiry {
     private static final int BATCH_POINTS = 20_000;
@@ -59,33 +65,68 @@ public final class Expiry {
             var old = new Selection(
                     QueryJson.FIRST_MS, Math.floorDiv(nowMs - rule.ageMs(), step) * step - 1, Selection.ANY_SERIES);
             for (Bucket bucket : store.buckets(metric, old.startMs(), old.endMs())) {
-                written += expire(metric, rule.intervalMs(), old.in(bucket), RollUps.of(metric, metrics));
+                written += expire(metric, rule.intervalMs(), old.in(bucket), metrics);
             }
         }
         return written;
     }
 
-    private long expire(String metric, long intervalMs, Selection old, List<RollUps> existing) {
-        Cursor points = store.storage().scan(Track.pointsOf(metric), old);
-        if (!points.hasNext()
-                && !store.storage().scan(Track.endsOf(metric), old).hasNext()) {
+    private long expire(String metric, long intervalMs, Selection old, List<String> metrics) {
+        Storage storage = store.storage();
+        Cursor points = storage.scan(Track.pointsOf(metric), old);
+        boolean hasEnds = storage.scan(Track.endsOf(metric), old).hasNext();
+        if (!points.hasNext() && !hasEnds) {
             return 0;
         }
-        for (RollUps earlier : intervalMs == 0 ? List.<RollUps>of() : existing) {
+        if (intervalMs == 0) {
+            store.delete(metric, old.startMs(), old.endMs(), old.filter());
+            return 0;
+        }
+        // Only what was read is deleted, since more can arrive meanwhile.
+        Map<String, Deletion> read = new LinkedHashMap<>();
+        points = points.map(chunk -> {
+            read.merge(
+                    chunk.series(),
+                    Deletion.between(chunk.series(), chunk.firstMs(), chunk.lastMs()),
+                    (first, last) -> Deletion.between(first.series(), first.firstMs(), last.lastMs()));
+            return chunk;
+        });
+        List<RollUps> existing = RollUps.of(metric, metrics);
+        var changes = new RollUpChanges(store, old);
+        existing.forEach(changes::finish);
+        points = new History(storage, metrics, History.Stamp.END).outsideRollUps(metric, old, points, overlap -> {
+            if (overlap.changes()) {
+                changes.add(overlap.rollUps(), Tags.parse(overlap.series()), overlap.summary());
+            }
+            count(
+                    metric,
+                    overlap.series(),
+                    overlap.doubtful().size(),
+                    () -> overlap.doubtful().time(0));
+        });
+        for (RollUps earlier : existing) {
             points = outside(earlier, old, points);
         }
-        long written = intervalMs == 0 ? 0 : new RollUpWriter(new RollUps(metric, intervalMs), old).write(points);
-        store.delete(metric, old.startMs(), old.endMs(), old.filter());
+        long written = new RollUpWriter(new RollUps(metric, intervalMs), old).write(points) + changes.finish();
+        storage.delete(Track.pointsOf(metric), List.copyOf(read.values()));
+        if (hasEnds) {
+            storage.deleteInBucket(Track.endsOf(metric), old);
+        }
         return written;
     }
 
-    /** The points that are in no complete interval, which may be of an earlier rule. */
+    private void count(String metric, String series, long lost, LongSupplier atMs) {
+        store.losses()
+                .add(Loss.LATE_IN_ROLL_UP, lost, () -> Losses.example(metric + "{" + series + "}", atMs.getAsLong()));
+    }
+
+    /** Leaves out the points of roll-ups that queries do not read, such as those whose averages have expired. */
     private Cursor outside(RollUps rollUps, Selection old, Cursor points) {
         Cursor counts = rollUps.counts(store.storage(), old);
         Map<String, List<Deletion>> ofLastSeries = new HashMap<>();
         return points.map(chunk -> {
             ofLastSeries.keySet().retainAll(Set.of(chunk.series()));
-            return Deletion.apply(
+            Chunk kept = Deletion.apply(
                     ofLastSeries.computeIfAbsent(chunk.series(), series -> {
                         Points starts = (series.isEmpty() ? rollUps.counts(store.storage(), old) : counts)
                                 .take(tagsOf(rollUps, series).text(), old.startMs(), old.endMs(), null);
@@ -95,6 +136,8 @@ public final class Expiry {
                                 .toList();
                     }),
                     chunk);
+            count(rollUps.metric(), chunk.series(), chunk.count() - (kept == null ? 0 : kept.count()), chunk::firstMs);
+            return kept;
         });
     }
 
@@ -143,7 +186,7 @@ public final class Expiry {
             for (RollUps.Part part : RollUps.Part.values()) {
                 String name = rollUps.name(part);
                 intervals.forEach((startMs, summary) -> (part == RollUps.Part.COUNT ? counts : results)
-                        .add(new Point(name, tags, startMs, part.of(summary))));
+                        .add(new Point(name, tags, startMs, rollUps.value(part, summary))));
                 if (results.size() >= BATCH_POINTS) {
                     flush();
                 }

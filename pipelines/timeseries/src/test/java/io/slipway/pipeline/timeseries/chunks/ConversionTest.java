@@ -118,11 +118,12 @@ class ConversionTest {
 
     @Test
     void aCopyThatAnotherProcessGivesUpDoesNotCount() {
-        assertThatThrownBy(() -> whileCopying(() -> {
-                    conversion.abandonCopies();
-                    deletePoint();
-                }))
-                .hasMessageContaining("start the plan again");
+        Runnable giveUp = () -> {
+            conversion.abandonCopies();
+            deletePoint();
+        };
+
+        assertThatThrownBy(() -> whileCopying(giveUp)).hasMessageContaining("start the plan again");
 
         assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
     }

@@ -2,11 +2,14 @@ package io.slipway.pipeline.timeseries.chunks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Summary;
+import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,10 +17,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Entries of the log as release 0.3.0 writes them: a block, here with summaries, and deletions. Never replaced. */
+/** Entries of the logs as releases have written them. Never replaced. */
 class SavedChunksTest {
     private static final Path SAVED = Checkout.path("pipelines/timeseries/src/test/resources/saved/chunks-0.3.0.txt");
 
@@ -43,5 +47,34 @@ class SavedChunksTest {
                         Summary.of(0, 0), new Summary(1000, 199_000, 199, -4975, -49.75, -0.25, -0.25, -49.75));
         assertThat(chunks.get(1).points().summary(1, 200)).isEqualTo(stored.get(1));
         assertThat(deletions).containsExactly(Deletion.between("a=b", -9, -1), Deletion.of("a=b", -5, "id=1", 7));
+    }
+
+    @Test
+    void readsThePointsNoticesAndCheckpointsOfTheSharedLog() throws IOException {
+        List<byte[]> entries = Files.readAllLines(SAVED.resolveSibling("shared-log-0.4.0.txt")).stream()
+                .map(Base64.getDecoder()::decode)
+                .toList();
+        List<String> read = new ArrayList<>();
+
+        SharedEntries.read(entries.get(0), new SharedEntries.Reader() {
+            @Override
+            public void point(Track track, String series, long atMs, Value value) {
+                read.add(track.metric() + " " + track.ends() + " " + series + " " + atMs + " " + value);
+            }
+
+            @Override
+            public void notice(Track track) {
+                read.add(track.metric());
+            }
+        });
+
+        assertThat(read)
+                .containsExactly(
+                        "wärme false site=Süd 5 9223372036854775807",
+                        "wärme false site=Nord -5 0.30000000000000004",
+                        "wärme true site=Süd 6 0",
+                        "n".repeat(100));
+        assertThat(SharedEntries.readCheckpoint(entries.get(1)))
+                .isEqualTo(Map.of(new Place(Track.endsOf("wärme"), Bucket.of(-5)), new Versions(7, 9)));
     }
 }

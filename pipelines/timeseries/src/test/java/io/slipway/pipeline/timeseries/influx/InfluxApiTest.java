@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.influx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.core.Layouts;
+import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -14,11 +15,14 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +61,71 @@ class InfluxApiTest {
                     (series, detail, atMs, value) -> points.add(metric + "{" + series + "} " + atMs + " " + value));
         }
         return points;
+    }
+
+    private List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        store.losses().report((loss, problem) -> problems.add(problem));
+        return problems;
+    }
+
+    private void post(String path, Map<String, String> parameters, String lines) {
+        Response response = api.respond(new Request("POST", path, parameters, lines.getBytes(StandardCharsets.UTF_8)));
+        assertThat(response.status()).isEqualTo(204);
+    }
+
+    @Test
+    void countsThePointsThatReplaceOthersWithinAMillisecond() {
+        long startNs = NOW.toEpochMilli() * 1_000_000;
+        post(
+                "/write",
+                Map.of(),
+                IntStream.range(0, 1000)
+                        .mapToObj(i -> "shake,axis=x value=" + i + " " + (startNs + i * 100_000L))
+                        .collect(Collectors.joining("\n")));
+
+        assertThat(points()).hasSize(100);
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .startsWith("900 points have replaced others")
+                .contains("shake{axis=x} at 2026-01-31T00:00:00Z", "a tag that tells them apart");
+        assertThat(problems()).as("it is reported once").isEmpty();
+
+        post("/write", Map.of(), "hit,a=1,b=2 value=1");
+        post("/write", Map.of(), "hit,b=2,a=1 value=1");
+        assertThat(problems()).singleElement().asString().startsWith("901 points");
+    }
+
+    @Test
+    void repetitionsCorrectionsAndOtherSeriesAreNoLoss() {
+        for (String value : List.of("1", "1", "2")) {
+            post("/write", Map.of("db", "prod"), "cpu,host=a idle=" + value + ",user=3 1769817600000000001");
+            post("/write", Map.of("db", "test"), "cpu,host=b idle=" + value + " 1769817600000000002");
+        }
+        post("/write", Map.of("precision", "s"), "rain,site=a value=1 86400");
+
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void reportsSharedSeriesTextsAndWrongUnits() {
+        post("/write", Map.of("db", "prod"), "cpu,host=a idle=1 1769817600000000000");
+        post("/api/v2/write", Map.of("bucket", "staging"), "cpu,host=a idle=2 1769817601000000000");
+        post("/write", Map.of(), "door,site=\u001b[2J state=\"secret\"");
+        post("/write", Map.of(), "power,site=a value=1 1769817600");
+
+        assertThat(problems())
+                .satisfiesExactly(
+                        one -> assertThat(one).contains("cpu.idle{host=a} in 'staging'", "several-databases"),
+                        one -> assertThat(one).contains("door.state{site=?[2J}").doesNotContain("secret"),
+                        one -> assertThat(one).contains("power{site=a} at 1970-01-01T00:00:01.769Z", "precision"));
+    }
+
+    @Test
+    void refusesATagThatSwallowsTheNext() throws IOException {
+        assertThat(write("disk,path=C:\\,host=c free=1")).contains("400 ", "the value of tag path is 'C:,host=c'");
+        assertThat(points()).isEmpty();
     }
 
     @Test
@@ -129,6 +198,9 @@ class InfluxApiTest {
                 Store.class.getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("layouts")) {
                         return Layouts.DEFAULTS;
+                    }
+                    if (method.getName().equals("losses")) {
+                        return new Losses();
                     }
                     assertThat(((List<?>) arguments[0]).get(0)).isInstanceOf(StoredPoint.class);
                     return CompletableFuture.failedFuture(

@@ -121,6 +121,7 @@ class OtlpApiTest {
                         "wait_count{source=otlp} 2",
                         "wait_sum{source=otlp} 1.5",
                         "wait{quantile=0.99,source=otlp} 1.25");
+        assertThat(store.losses().counts()).containsEntry("histogram", 1L).containsEntry("same-millisecond", 0L);
         assertThat(answer.getPartialSuccess().getRejectedDataPoints()).isEqualTo(3);
         assertThat(answer.getPartialSuccess().getErrorMessage())
                 .contains(

@@ -83,6 +83,15 @@ class RemoteWriteApiTest {
     }
 
     @Test
+    void countsNativeHistograms() throws IOException {
+        ByteString histogram = message(out -> out.writeBytes(4, message(one -> one.writeUInt64(1, 7))));
+
+        assertThat(write(series(List.of("__name__", "wait")).concat(histogram))).isEqualTo(204);
+
+        assertThat(store.losses().counts()).containsEntry("histogram", 1L);
+    }
+
+    @Test
     void storesSamplesWithTheirLabels() throws IOException {
         assertThat(write(
                         series(List.of("__name__", "up", "instance", "a:9100", "empty", ""), 1, 0.5, STALE),

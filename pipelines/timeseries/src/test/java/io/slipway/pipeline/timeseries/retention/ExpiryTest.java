@@ -3,19 +3,29 @@ package io.slipway.pipeline.timeseries.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Storage;
+import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.Summary;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.settings.SettingsException;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,7 +87,7 @@ class ExpiryTest {
         add("power", NOW, 5, "a");
         var expiry = new Expiry(store, rules("power=30d/1h"));
 
-        assertThat(expiry.run(NOW.toEpochMilli())).isEqualTo(18);
+        assertThat(expiry.run(NOW.toEpochMilli())).isEqualTo(21);
 
         assertThat(points("power")).containsExactly("a 2026-03-31T10:30:00Z 5");
         assertThat(points("power:avg_1h"))
@@ -86,11 +96,136 @@ class ExpiryTest {
         assertThat(points("power:max_1h")).startsWith("a 2026-02-28T00:00:00Z 4");
         assertThat(points("power:count_1h")).startsWith("a 2026-02-28T00:00:00Z 2");
 
-        // Late points do not replace the roll-up of all others.
+        // A late point between those of a roll-up may be one of them.
         add("power", OLD.plusSeconds(1), 1000, "a");
         assertThat(expiry.run(NOW.toEpochMilli())).isZero();
         assertThat(points("power")).hasSize(1);
         assertThat(points("power:max_1h")).startsWith("a 2026-02-28T00:00:00Z 4");
+        List<String> problems = new ArrayList<>();
+        store.losses().report((loss, problem) -> problems.add(problem));
+        assertThat(problems)
+                .singleElement()
+                .asString()
+                .contains("1 late points", "power{site=a} at 2026-02-28T00:00:01Z", "send all points of these");
+    }
+
+    private void addMinutes(int... minutes) {
+        IntStream.of(minutes).forEach(minute -> add("power", OLD.plusSeconds(60L * minute), minute, "a"));
+    }
+
+    private void expire(Store from) {
+        new Expiry(from, rules("power=30d/1h")).run(NOW.toEpochMilli());
+    }
+
+    /** The count, sum, extremes and last value that a query finds under the metric's own name. */
+    private List<Double> queried() {
+        List<Summary> parts = new ArrayList<>();
+        new History(store.storage(), store.metricNames(), History.Stamp.END)
+                .scan("power", Selection.ALL)
+                .forEach((tags, chunk) -> chunk.summarize(atMs -> Long.MAX_VALUE, parts::add));
+        Summary all = parts.stream().reduce(Summary::plus).orElseThrow();
+        return List.of((double) all.count(), all.sum(), all.min(), all.max(), all.last());
+    }
+
+    private long lost() {
+        return store.losses().counts().get("late-in-roll-up");
+    }
+
+    @Test
+    void latePointsCountAtOnceAndThenJoinTheirRollUp() {
+        addMinutes(20, 30, 40);
+        expire(store);
+
+        addMinutes(10, 30, 50, 59);
+
+        assertThat(queried()).containsExactly(6.0, 209.0, 10.0, 59.0, 59.0);
+        expire(store);
+        assertThat(queried()).containsExactly(6.0, 209.0, 10.0, 59.0, 59.0);
+        assertThat(points("power")).isEmpty();
+        assertThat(points("power:sum_1h")).containsExactly("a 2026-02-28T00:00:00Z 209");
+        assertThat(points("power:span_1h")).hasSize(1);
+        assertThat(lost()).isOne();
+    }
+
+    @Test
+    void anIntervalThatIsSentAgainInFullReplacesItsRollUp() {
+        addMinutes(20, 40);
+        expire(store);
+        addMinutes(25, 35);
+        assertThat(queried()).as("as many points, but others").startsWith(2.0, 60.0);
+
+        addMinutes(20, 40);
+        expire(store);
+
+        assertThat(queried()).startsWith(4.0, 120.0);
+        assertThat(lost()).isZero();
+    }
+
+    @Test
+    void aRollUpOfAnEarlierReleaseIsKeptAndItsLatePointsAreReported() {
+        addMinutes(20, 40);
+        expire(store);
+        store.delete("power:span_1h", 0, NOW.toEpochMilli(), Selection.ANY_SERIES);
+
+        addMinutes(50);
+        expire(store);
+
+        assertThat(queried()).startsWith(2.0, 60.0);
+        assertThat(lost()).isOne();
+    }
+
+    /** The same store, which tells of each change of a track before it is made. */
+    private Store watched(Runnable beforeChange) {
+        Storage real = store.storage();
+        return new MemoryStore((Storage) Proxy.newProxyInstance(
+                Storage.class.getClassLoader(), new Class<?>[] {Storage.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("write") && arguments[0] instanceof Map<?, ?> tracks) {
+                        tracks.forEach((track, points) -> {
+                            for (Object point : (List<?>) points) {
+                                beforeChange.run();
+                                real.write((Track) track, List.of((StoredPoint) point));
+                            }
+                        });
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    if (method.getName().startsWith("delete")) {
+                        beforeChange.run();
+                    }
+                    return method.invoke(real, arguments);
+                }));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+    void latePointsCountOnceWhereverARunFails(int changes) {
+        addMinutes(20, 30);
+        expire(store);
+        addMinutes(10, 40);
+        int[] left = {changes};
+
+        assertThatThrownBy(() -> expire(watched(() -> {
+                    if (left[0]-- == 0) {
+                        throw StoreException.retry("timed out");
+                    }
+                })))
+                .hasMessage("timed out");
+        assertThat(queried().get(0)).isBetween(2.0, 4.0);
+        addMinutes(50);
+        expire(store);
+
+        assertThat(queried()).containsExactly(5.0, 150.0, 10.0, 50.0, 50.0);
+        assertThat(points("power:avg_1h")).containsExactly("a 2026-02-28T00:00:00Z 30");
+        assertThat(points("power:span_1h")).hasSize(1);
+    }
+
+    @Test
+    void pointsThatArriveDuringARunAreLeftForTheNext() {
+        addMinutes(10, 20);
+
+        expire(watched(() -> addMinutes(30)));
+        expire(store);
+
+        assertThat(queried()).startsWith(3.0, 60.0);
     }
 
     @ParameterizedTest
