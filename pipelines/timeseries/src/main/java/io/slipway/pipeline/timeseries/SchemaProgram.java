@@ -103,7 +103,8 @@ public final class SchemaProgram {
                 status);
         Integer copies =
                 program.retry(() -> replicas > 0 ? replicas : cluster.copies(app), StoreException.class, status);
-        StorageFormat format = program.retry(() -> keeper.format(cluster::formatLevel), StoreException.class, status);
+        StorageFormat format =
+                keyspace == null ? null : program.retry(() -> format(keyspace), StoreException.class, status);
         if (keyspace == null || copies == null || format == null) {
             return;
         }
@@ -114,6 +115,11 @@ public final class SchemaProgram {
             maintain(done, cassandra, keyspace);
             program.awaitStop();
         }
+    }
+
+    /** A keyspace with tables keeps its format, so its programs start without an answer from the masters. */
+    private StorageFormat format(Keyspace keyspace) {
+        return keeper.format(() -> keyspace.tables().contains("tags") ? 0 : cluster.formatLevel());
     }
 
     private boolean topicWasRead(Settings settings) {

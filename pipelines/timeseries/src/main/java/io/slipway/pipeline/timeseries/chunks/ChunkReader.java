@@ -86,7 +86,7 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
         private Changes replay(Manifest manifest, Versions versions) {
             Changes changes = view.read(manifest, versions, filter, weightLeft);
             weightLeft -= changes.weight();
-            if (weightLeft < 0) {
+            if (weightLeft < 0 || !changes.versions().equals(versions)) {
                 throw StoreException.retry("metric " + manifest.track().metric()
                         + " has too many points that are not compacted yet; try again later, and"
                         + " see whether the app schema runs");

@@ -148,14 +148,22 @@ final class LogView {
     }
 
     /** Replays both logs of a bucket, or stops early at the end of a version if they weigh more than a limit. */
-    Changes read(Manifest manifest, Versions versions, SeriesFilter filter, long maxWeight) {
+    Changes read(Manifest manifest, Versions wanted, SeriesFilter filter, long maxWeight) {
         Shared one = shared.getOrDefault(manifest.track(), Collections.emptyNavigableMap())
                 .get(manifest.bucket());
+        Versions earlier = one == null ? null : one.earlier;
+        boolean inTable = earlier != null && earlier.overlaps(wanted);
+        Versions versions = wanted;
         List<Tail.Replay> replays = new ArrayList<>();
-        boolean inTable = one != null && one.earlier != null && one.earlier.overlaps(versions);
-        if (inTable) {
-            var wanted = new Versions(versions.from(), Math.min(versions.to(), checkpoint));
-            replays.add(readEarlier(manifest, wanted).replay(wanted, filter));
+        if (earlier != null && inTable) {
+            var part = new Versions(Math.max(wanted.from(), earlier.from()), Math.min(wanted.to(), earlier.to()));
+            var tail = new Tail();
+            while (!readEarlier(manifest, part, tail, maxWeight)) {
+                part = new Versions(part.from(), part.from() + (part.to() - part.from()) / 2);
+                versions = new Versions(wanted.from(), part.to());
+                tail = new Tail();
+            }
+            replays.add(tail.replay(part, filter));
         }
         if (one != null) {
             replays.add(one.tail.replay(versions, filter));
@@ -171,25 +179,27 @@ final class LogView {
         return changes.finish();
     }
 
-    private Tail readEarlier(Manifest manifest, Versions versions) {
-        var tail = new Tail();
+    /** Returns false if the points weigh more than a limit, and have several versions. */
+    private boolean readEarlier(Manifest manifest, Versions versions, Tail tail, long maxWeight) {
+        long[] left = {versions.from() == versions.to() ? Long.MAX_VALUE : maxWeight};
         ChunkTables.LogReader reader = (version, entry) -> {
             SharedEntries.read(entry, new SharedEntries.Reader() {
                 @Override
                 public void point(Track track, String of, long atMs, Value value) {
                     if (track.equals(manifest.track()) && Bucket.of(atMs).equals(manifest.bucket())) {
                         tail.add(version, of.intern(), atMs, value);
+                        left[0] -= Tail.POINT_WEIGHT;
                     }
                 }
 
                 @Override
                 public void notice(Track track) {}
             });
-            return true;
+            return left[0] >= 0;
         };
         StoreException.await(tables.sharedHeads()).keySet().stream()
                 .filter(writer -> writer != ChunkTables.CHECKPOINTS)
                 .forEach(writer -> tables.readShared(writer, versions, reader));
-        return tail;
+        return left[0] >= 0;
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the shared log. A process appends one entry at a time, so a position for each writer tells what is new,
@@ -23,6 +24,7 @@ final class SharedReader {
     private final Map<Long, Long> positions = new HashMap<>();
     private final AtomicLong begun = new AtomicLong();
     private long finished;
+    private @Nullable StoreException failure;
     private LogView view;
     private long viewHead = -1;
     private long viewSinceMs;
@@ -39,8 +41,16 @@ final class SharedReader {
         synchronized (this) {
             if (finished <= earlier) {
                 long number = begun.incrementAndGet();
-                follow();
+                try {
+                    follow();
+                    failure = null;
+                } catch (StoreException e) {
+                    failure = e; // or each of the waiting callers would wait for a timeout of its own
+                }
                 finished = number;
+            }
+            if (failure != null) {
+                throw new StoreException(failure.kind(), String.valueOf(failure.getMessage()), failure);
             }
             return view;
         }

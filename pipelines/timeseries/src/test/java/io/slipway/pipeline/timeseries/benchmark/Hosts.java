@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -31,7 +32,7 @@ final class Hosts implements LiveInput {
     Hosts(List<Side> sides, int count) {
         this.sides = sides;
         this.count = count;
-        long nowMs = System.currentTimeMillis();
+        long nowMs = System.currentTimeMillis() / INTERVAL_MS * INTERVAL_MS;
         for (long minute = nowMs - HOUR_MS - 2 * MINUTE_MS; minute < nowMs; minute += MINUTE_MS) {
             var lines = new StringBuilder();
             for (long atMs = minute; atMs < minute + MINUTE_MS; atMs += INTERVAL_MS) {
@@ -42,21 +43,27 @@ final class Hosts implements LiveInput {
             sides.forEach(side -> post(side, lines.toString()));
         }
         for (Side side : sides) {
-            IntStream.range(0, count)
-                    .forEach(host -> streams.add(timer.scheduleAtFixedRate(
-                            () -> post(side, line(host, System.currentTimeMillis())),
-                            host * INTERVAL_MS / count,
-                            INTERVAL_MS,
-                            TimeUnit.MILLISECONDS)));
+            IntStream.range(0, count).forEach(host -> start(side, host, new AtomicLong(nowMs)));
         }
+    }
+
+    /** Both sides get each time once, also if a timer is late, because VictoriaMetrics would count it twice. */
+    private void start(Side side, int host, AtomicLong nextMs) {
+        Runnable post = () -> {
+            var lines = new StringBuilder();
+            while (nextMs.get() <= System.currentTimeMillis()) {
+                lines.append(line(host, nextMs.getAndAdd(INTERVAL_MS)));
+            }
+            post(side, lines.toString());
+        };
+        streams.add(timer.scheduleAtFixedRate(post, host * INTERVAL_MS / count, INTERVAL_MS, TimeUnit.MILLISECONDS));
     }
 
     private static void post(Side side, String lines) {
         Side.ok(Side.send(side.port, "/write?precision=ms", lines));
     }
 
-    private static String line(int host, long nowMs) {
-        long atMs = nowMs - nowMs % INTERVAL_MS;
+    private static String line(int host, long atMs) {
         var random = new SplittableRandom(atMs + host);
         var fields = new StringJoiner(",", "host,dc=dc" + host % 4 + ",site=h" + host + " ", " " + atMs + "\n");
         for (int field = 0; field < FIELDS; field++) {

@@ -195,6 +195,19 @@ class SharedLogTest {
     }
 
     @Test
+    void aLongLogIsCompactedAgainInParts() {
+        IntStream.range(0, 200).forEach(atMs -> writer.write(PlainMap.TRACK, point("m", atMs, atMs)));
+        round(HOUR);
+        tables.deleteBlock(
+                tables.manifest(PlainMap.TRACK, BUCKET).segments().get(0).id(), 0);
+
+        process(1000).upkeep(Duration.ZERO, HOUR).run();
+
+        assertThat(tables.manifest(PlainMap.TRACK, BUCKET).segments()).hasSizeGreaterThan(2);
+        assertThat(values()).hasSize(200);
+    }
+
+    @Test
     void aDamagedMetricKeepsItsPointsInTheLogAndHoldsUpNoOther() {
         writer.write(PlainMap.TRACK, point("m", 1, 1));
         new MemoryStore(writer).compact();
