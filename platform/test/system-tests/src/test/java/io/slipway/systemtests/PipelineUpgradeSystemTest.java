@@ -65,7 +65,8 @@ class PipelineUpgradeSystemTest {
                 runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "convert", "--wait");
                 assertThat(ask("schema", "/storage").path("format").asText()).isEqualTo("chunks");
                 runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "share-log", "--wait");
-                assertThat(ask("schema", "/storage").path("sharedLog").asBoolean()).isTrue();
+                assertThat(ask("schema", "/storage").path("sharedLog").asBoolean())
+                        .isTrue();
                 runWhileReading(load, "app", "restart", "/timeseries/query", "--wait");
             }
         }

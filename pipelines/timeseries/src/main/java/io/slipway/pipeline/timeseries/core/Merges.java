@@ -43,8 +43,8 @@ public final class Merges {
     private static boolean differs(AtomicLongArray table, long key, int origin) {
         long hash = (key ^ key >>> 32) * GOLDEN_RATIO;
         hash = (hash ^ hash >>> 29) * GOLDEN_RATIO;
-        int slot = (int) (hash >>> 6) & SLOTS - 1;
-        long entry = hash & ~ORIGIN | origin & ORIGIN;
+        int slot = (int) (hash >>> 6) & (SLOTS - 1);
+        long entry = (hash & ~ORIGIN) | (origin & ORIGIN);
         long before = table.getOpaque(slot);
         table.setOpaque(slot, entry);
         return before != entry && (before & ~ORIGIN) == (entry & ~ORIGIN);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +39,7 @@ class SharedLogTest {
     private final List<String> accesses = new ArrayList<>();
     private final Deque<Runnable> slowAppends = new ArrayDeque<>();
     private final Random ids = new Random(1);
+    private final Deque<Runnable> beforeSharedReads = new ArrayDeque<>();
     private boolean slow;
     private long nowMs = 1;
     private final ChunkStorage writer = process(ChunkStorage.LOG_WEIGHT);
@@ -47,6 +49,9 @@ class SharedLogTest {
         var watched = (ChunkTables) Proxy.newProxyInstance(
                 ChunkTables.class.getClassLoader(), new Class<?>[] {ChunkTables.class}, (proxy, method, arguments) -> {
                     accesses.add(method.getName());
+                    if (method.getName().equals("readShared")) {
+                        Optional.ofNullable(beforeSharedReads.poll()).ifPresent(Runnable::run);
+                    }
                     Object result = method.invoke(tables, arguments);
                     return slow && method.getName().equals("appendShared")
                             ? CompletableFuture.runAsync(() -> {}, slowAppends::add)
@@ -146,6 +151,35 @@ class SharedLogTest {
         assertThat(values()).containsExactly("0");
         writer.clear(PlainMap.TRACK, BUCKET);
         assertThat(values()).isEmpty();
+    }
+
+    @Test
+    void aQueryStartsAgainIfTheLogIsTrimmedWhileItIsRead() {
+        round(HOUR);
+        assertThat(values()).isEmpty();
+        writer.write(PlainMap.TRACK, point("m", 1, 1));
+        beforeSharedReads.add(new MemoryStore(writer)::compact);
+
+        assertThat(values()).containsExactly("1");
+        assertThat(tables.sharedEntries()).isOne();
+    }
+
+    @Test
+    void noCachedManifestLeadsToBlocksThatAreGone() {
+        round(HOUR);
+        writer.write(PlainMap.TRACK, point("m", 1, 1));
+        writer.compact(PlainMap.TRACK);
+        assertThat(reader.forQuery().buckets(PlainMap.TRACK, 0, 9)).containsExactly(BUCKET);
+        writer.write(PlainMap.TRACK, point("m", 2, 2));
+        writer.compact(PlainMap.TRACK);
+        InstantSource clock = () -> Instant.ofEpochMilli(nowMs++);
+        var compactor = new Compactor(tables, new SharedReader(tables, clock), clock, ids::nextLong, 1);
+        var notices = new SharedWriter(tables, new LogWriter(tables, clock, compactor, Runnable::run, 1), 7, 1);
+
+        new Cleaner(tables, notices, clock, Duration.ZERO).clean(tables.manifest(PlainMap.TRACK, BUCKET));
+
+        assertThat(tables.blockCount()).isOne();
+        assertThat(values()).containsExactly("1", "2");
     }
 
     @Test
