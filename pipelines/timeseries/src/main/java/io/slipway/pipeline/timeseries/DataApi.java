@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.export.ExportApi;
 import io.slipway.pipeline.timeseries.influx.InfluxApi;
 import io.slipway.pipeline.timeseries.loading.FilesApi;
@@ -60,6 +61,14 @@ final class DataApi implements Endpoint, AutoCloseable {
 
     @Override
     public Response respond(Request request) {
+        try {
+            return route(request);
+        } catch (StoreException e) {
+            return Response.error(e.status(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Response route(Request request) {
         String path = request.path();
         if (path.equals(FilesApi.PREFIX) || path.startsWith(FilesApi.PREFIX + "/")) {
             return files.respond(request);

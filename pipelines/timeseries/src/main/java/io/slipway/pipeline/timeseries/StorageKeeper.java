@@ -95,6 +95,7 @@ final class StorageKeeper {
     /** Runs until the program stops. */
     void run(Program program) {
         Upkeep upkeep = store().upkeep(compactAfter, keepReplaced);
+        upkeep.findMerges(store().losses());
         Duration pause = Collections.min(List.of(SHARED_PAUSE, compactAfter.dividedBy(2)));
         long pausesToRun =
                 Collections.min(List.of(MAX_PAUSE, compactAfter.dividedBy(2))).dividedBy(pause);

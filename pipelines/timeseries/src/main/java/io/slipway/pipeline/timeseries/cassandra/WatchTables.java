@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -54,13 +55,15 @@ public final class WatchTables {
                 loss.label());
     }
 
-    /** An installation's problems about losses, without their last full stop. */
-    public List<String> losses(String installation) {
-        return execute("SELECT warnings FROM " + keyspace + ".sink_warnings WHERE topic = ?", LOSSES + installation)
-                .stream()
-                .flatMap(row -> Objects.requireNonNull(row.getList(0, String.class)).stream())
-                .map(problem -> problem.substring(0, problem.length() - 1))
-                .toList();
+    /** An installation's problems about losses by their labels, without the last full stop. */
+    public Map<String, String> losses(String installation) {
+        Map<String, String> problems = new TreeMap<>();
+        String select = "SELECT consumer_group, warnings FROM " + keyspace + ".sink_warnings WHERE topic = ?";
+        for (Row row : execute(select, LOSSES + installation)) {
+            Objects.requireNonNull(row.getList(1, String.class))
+                    .forEach(problem -> problems.put(row.getString(0), problem.substring(0, problem.length() - 1)));
+        }
+        return problems;
     }
 
     /** None in a keyspace that has not been migrated yet. */

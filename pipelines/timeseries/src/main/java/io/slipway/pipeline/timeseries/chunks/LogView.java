@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.chunks;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
@@ -57,11 +58,15 @@ final class LogView {
         return shared.computeIfAbsent(track, key -> new ConcurrentSkipListMap<>());
     }
 
-    void add(long version, byte[] entry) {
+    /** @param merges is shown the points */
+    void add(long writer, long version, byte[] entry, @Nullable Merges merges) {
         weight.addAndGet(Tail.POINT_WEIGHT);
         SharedEntries.read(entry, new SharedEntries.Reader() {
             @Override
-            public void point(Track track, String of, long atMs, Value value) {
+            public void point(Track track, String of, long atMs, Value value, long origin) {
+                if (merges != null && !track.ends()) {
+                    merges.checkStored(writer, track.metric(), of, atMs, origin);
+                }
                 String known = series.putIfAbsent(of, of);
                 Tail tail = bucketsOf(track)
                         .computeIfAbsent(Bucket.of(atMs), bucket -> {
@@ -185,7 +190,7 @@ final class LogView {
         ChunkTables.LogReader reader = (version, entry) -> {
             SharedEntries.read(entry, new SharedEntries.Reader() {
                 @Override
-                public void point(Track track, String of, long atMs, Value value) {
+                public void point(Track track, String of, long atMs, Value value, long origin) {
                     if (track.equals(manifest.track()) && Bucket.of(atMs).equals(manifest.bucket())) {
                         tail.add(version, of.intern(), atMs, value);
                         left[0] -= Tail.POINT_WEIGHT;

@@ -15,14 +15,19 @@ import java.util.Map;
  * The format of entries of the shared log, whose kinds follow those of {@link LogEntries}.
  *
  * <p>An entry of a process has compressed parts, which are applied in their order. A part has sections, each with a
- * track and some points without details. The text of a series is only at its first use in a part. A section without
- * points is a notice: the track has changed in another way.
+ * track and some points without details. The text of a series is only at its first use in a part, and an origin only
+ * where it changes. A section without points is a notice: the track has changed in another way.
  *
  * <p>A checkpoint has, for each track and bucket, the first and last version of its points in the log.
  */
 final class SharedEntries {
     private static final int POINTS = 3;
     private static final int CHECKPOINT = 4;
+
+    /** The flags of a point. */
+    private static final int WHOLE = 1;
+
+    private static final int WITH_ORIGIN = 2;
 
     /** From so many points on, a track's own entry costs little more than its points, and needs less memory. */
     private static final int MAX_POINTS = 1000;
@@ -32,7 +37,7 @@ final class SharedEntries {
 
     /** Gets the content of an entry. */
     interface Reader {
-        void point(Track track, String series, long atMs, Value value);
+        void point(Track track, String series, long atMs, Value value, long origin);
 
         void notice(Track track);
     }
@@ -61,12 +66,14 @@ final class SharedEntries {
             var out = new ByteWriter();
             Map<String, Integer> known = new HashMap<>();
             long lastMs = 0;
+            long origin = 0;
             while (each.hasNext() && out.size() < PART_BYTES) {
                 var section = each.next();
                 write(section.getKey(), out).count(section.getValue().size());
                 for (StoredPoint point : section.getValue()) {
                     write(Series.tagsOf(point.series()), known, out).signed(point.atMs() - lastMs);
-                    write(point.value(), out);
+                    write(point, point.origin() != origin, out);
+                    origin = point.origin();
                     lastMs = point.atMs();
                 }
             }
@@ -84,11 +91,15 @@ final class SharedEntries {
         return number == null ? out.count(0).text(series) : out.count(number);
     }
 
-    private static void write(Value value, ByteWriter out) {
-        if (value instanceof Value.Whole whole) {
-            out.flag(true).signed(whole.number());
+    private static void write(StoredPoint point, boolean withOrigin, ByteWriter out) {
+        int flags = withOrigin ? WITH_ORIGIN : 0;
+        if (point.value() instanceof Value.Whole whole) {
+            out.count(flags | WHOLE).signed(whole.number());
         } else {
-            out.flag(false).real(value.asDouble());
+            out.count(flags).real(point.value().asDouble());
+        }
+        if (withOrigin) {
+            out.count(point.origin());
         }
     }
 
@@ -103,6 +114,7 @@ final class SharedEntries {
             var in = new ByteReader(new ByteReader(parts.bytes()).compressed());
             List<String> known = new ArrayList<>();
             long atMs = 0;
+            long origin = 0;
             while (in.hasMore()) {
                 var track = new Track(in.text(), in.flag());
                 int points = in.size();
@@ -115,8 +127,10 @@ final class SharedEntries {
                         known.add(in.text());
                     }
                     atMs += in.signed();
-                    Value value = in.flag() ? Value.of(in.signed()) : Value.of(in.real());
-                    reader.point(track, known.get((number == 0 ? known.size() : number) - 1), atMs, value);
+                    int flags = in.size();
+                    Value value = (flags & WHOLE) != 0 ? Value.of(in.signed()) : Value.of(in.real());
+                    origin = (flags & WITH_ORIGIN) != 0 ? in.count() : origin;
+                    reader.point(track, known.get((number == 0 ? known.size() : number) - 1), atMs, value, origin);
                 }
             }
         }

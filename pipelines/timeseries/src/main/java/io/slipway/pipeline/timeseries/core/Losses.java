@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the losses of one process since its start. Thread-safe. */
 public final class Losses {
@@ -19,6 +20,15 @@ public final class Losses {
 
     private final Map<Loss, Long> counts = new EnumMap<>(Loss.class);
     private final Map<Loss, String> examples = new EnumMap<>(Loss.class);
+    private @Nullable Merges merges;
+
+    /** What finds the merged points of this process. */
+    public synchronized Merges merges() {
+        if (merges == null) {
+            merges = new Merges(this);
+        }
+        return merges;
+    }
 
     /** @param example is only called if none is waiting to be reported */
     public synchronized void add(Loss loss, long count, Supplier<String> example) {

@@ -11,8 +11,10 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,15 +40,14 @@ public final class InfluxApi implements Endpoint {
     private final Store store;
     private final InstantSource clock;
     private final LongAdder written;
-    private final Merges merges;
-    private final AtomicInteger withoutTime = new AtomicInteger();
+
+    private final AtomicInteger withoutTime = new AtomicInteger(new SecureRandom().nextInt());
 
     /** @param written counts the stored points */
     public InfluxApi(Store store, InstantSource clock, LongAdder written) {
         this.store = store;
         this.clock = clock;
         this.written = written;
-        merges = new Merges(store.losses());
     }
 
     @Override
@@ -97,30 +98,10 @@ public final class InfluxApi implements Endpoint {
     }
 
     private Response write(Request request, byte[] body, Precision precision) throws IOException {
-        var writer = new PointWriter(store);
-        List<Point> batch = new ArrayList<>();
-        String database = request.query().getOrDefault(request.path().equals(V2) ? "bucket" : "db", "");
-        var lines = new LineProtocol(body, precision, clock.millis(), new LineProtocol.Reader() {
-            @Override
-            public void point(Point point, long series, int nanos) {
-                // No line without a time repeats another.
-                merges.checkTime(point, series, nanos < 0 ? withoutTime.decrementAndGet() : nanos);
-                if (!database.isEmpty()) {
-                    merges.checkDatabase(point, series, database);
-                }
-                batch.add(point);
-                if (batch.size() == PointWriter.BATCH_POINTS) {
-                    flush(writer, batch);
-                }
-            }
-
-            @Override
-            public void text(Supplier<String> series) {
-                store.losses().add(Loss.TEXT_FIELD, 1, series);
-            }
-        });
+        var batch = new Batch(database(request));
+        var lines = new LineProtocol(body, precision, clock.millis(), batch);
         lines.parse();
-        flush(writer, batch);
+        batch.flush();
         return lines.rejected() == 0
                 ? Response.empty(204)
                 : error(
@@ -129,10 +110,50 @@ public final class InfluxApi implements Endpoint {
                         "partial write: " + String.join("; ", lines.problems()) + "; dropped=" + lines.rejected());
     }
 
-    private void flush(PointWriter writer, List<Point> batch) {
-        writer.write(batch);
-        written.add(batch.size());
-        batch.clear();
+    /** In InfluxDB, a retention policy or an organization keeps points apart just as well. */
+    private static String database(Request request) {
+        boolean second = request.path().equals(V2);
+        String within = request.parameter(second ? "org" : "rp");
+        return request.parameter(second ? "bucket" : "db")
+                + (within.isEmpty() || within.equals("autogen") ? "" : "/" + within);
+    }
+
+    /** Collects and writes the points of one request. */
+    private final class Batch implements LineProtocol.Reader {
+        private final PointWriter writer = new PointWriter(store);
+        private final Merges merges = store.losses().merges();
+        private final int request = merges.nextRequest();
+        private final String database;
+        private final List<Point> points = new ArrayList<>();
+        private long[] origins = new long[32];
+
+        Batch(String database) {
+            this.database = database;
+        }
+
+        @Override
+        public void point(Point point, long series, int nanos) {
+            // No line without a time repeats another.
+            long origin = Merges.origin(database, nanos < 0 ? withoutTime.incrementAndGet() : nanos);
+            merges.check(request, point, series, origin, point.value().hashCode());
+            origins = points.size() == origins.length ? Arrays.copyOf(origins, 2 * origins.length) : origins;
+            origins[points.size()] = origin;
+            points.add(point);
+            if (points.size() == PointWriter.BATCH_POINTS) {
+                flush();
+            }
+        }
+
+        @Override
+        public void text(Supplier<String> series) {
+            store.losses().add(Loss.TEXT_FIELD, 1, series);
+        }
+
+        void flush() {
+            writer.write(points, index -> origins[index]);
+            written.add(points.size());
+            points.clear();
+        }
     }
 
     /** Each version has its own form of errors. */

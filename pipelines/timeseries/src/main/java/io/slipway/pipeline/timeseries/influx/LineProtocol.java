@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.influx;
 
+import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -35,7 +36,7 @@ final class LineProtocol {
     /** Gets the content of each valid line. */
     interface Reader {
         /**
-         * @param series a hash of its metric and tags
+         * @param series see {@link Merges#hash}
          * @param nanos those beyond the millisecond; negative if the line has no time
          */
         void point(Point point, long series, int nanos);
@@ -139,7 +140,7 @@ final class LineProtocol {
         long atMs = isAtEnd() ? nowMs : time();
         List<Point> parsed = new ArrayList<>(fields.size());
         fields.forEach((field, value) -> parsed.add(new Point(metric(field), tags, atMs, value)));
-        parsed.forEach(point -> points.point(point, hashOfTags + Tags.hash(point.metric()), nanos));
+        parsed.forEach(point -> points.point(point, Merges.hash(point.metric(), hashOfTags), nanos));
         texts.forEach(field -> points.text(() -> new Series(metric(field), tags).text()));
     }
 
@@ -172,7 +173,7 @@ final class LineProtocol {
         }
         expect(' ', "before the fields", "");
         tags = Tags.of(found);
-        hashOfTags = 31 * Tags.hash(tags.text());
+        hashOfTags = Tags.hash(tags.text());
         head = text.substring(from, at);
     }
 

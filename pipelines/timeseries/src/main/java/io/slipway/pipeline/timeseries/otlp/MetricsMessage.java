@@ -40,18 +40,21 @@ final class MetricsMessage {
 
     private static final int MAX_PROBLEMS = 20;
 
-    private final BiConsumer<List<Point>, List<Point>> batches;
+    private final BiConsumer<List<DataPoints.Sample>, List<Point>> batches;
     private final Losses losses;
     private final Merges merges;
+    private final int request;
     private final Set<String> problems = new LinkedHashSet<>();
-    private final List<Point> points = new ArrayList<>();
+    private final List<DataPoints.Sample> points = new ArrayList<>();
     private final List<Point> ends = new ArrayList<>();
     private long rejected;
+    private int read;
 
     /** @param batches gets points and the ends of series, and may not keep the lists */
-    MetricsMessage(Losses losses, Merges merges, BiConsumer<List<Point>, List<Point>> batches) {
+    MetricsMessage(Losses losses, BiConsumer<List<DataPoints.Sample>, List<Point>> batches) {
         this.losses = losses;
-        this.merges = merges;
+        merges = losses.merges();
+        request = merges.nextRequest();
         this.batches = batches;
     }
 
@@ -80,6 +83,9 @@ final class MetricsMessage {
                     Attributes.added(Map.of(), source.getAttributesList()), library.getAttributesList());
             if (!library.getName().isEmpty()) {
                 tags.put("otel.scope.name", library.getName());
+            }
+            if (!library.getVersion().isEmpty()) {
+                tags.put("otel.scope.version", library.getVersion());
             }
             for (ByteString metric : parts(scope, ScopeMetrics.METRICS_FIELD_NUMBER)) {
                 metric(fields(metric), tags);
@@ -126,10 +132,14 @@ final class MetricsMessage {
     private void add(List<DataPoints.Sample> samples) {
         for (DataPoints.Sample sample : samples) {
             Point point = sample.point();
-            (sample.isEnd() ? ends : points).add(point);
-            if (!sample.isEnd()) {
-                merges.checkTime(
-                        point, Tags.hash(point.metric() + "{" + point.tags().text()), sample.nanos());
+
+            if (sample.isEnd()) {
+                ends.add(point);
+            } else {
+                // No point of a message repeats another, also with an equal value: each is a part of a total.
+                long series = Merges.hash(point.metric(), Tags.hash(point.tags().text()));
+                merges.check(request, point, series, sample.origin(), read++);
+                points.add(sample);
             }
         }
         if (points.size() + ends.size() >= BATCH_POINTS) {

@@ -3,7 +3,6 @@ package io.slipway.pipeline.timeseries.otlp;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
-import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.query.PointWriter;
@@ -22,7 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
  * @param written counts the stored points
  * @see <a href="https://opentelemetry.io/docs/specs/otlp/#otlphttp">the specification</a>
  */
-public record OtlpApi(Store store, LongAdder written, Merges merges) implements Endpoint {
+public record OtlpApi(Store store, LongAdder written) implements Endpoint {
     /** That of the specification, and those of Prometheus and VictoriaMetrics. */
     public static final Set<String> PATHS =
             Set.of("/v1/metrics", "/api/v1/otlp/v1/metrics", "/opentelemetry/v1/metrics");
@@ -31,10 +30,6 @@ public record OtlpApi(Store store, LongAdder written, Merges merges) implements 
 
     /** The number of the field {@code message} in {@code google.rpc.Status}. */
     private static final int STATUS_MESSAGE = 2;
-
-    public OtlpApi(Store store, LongAdder written) {
-        this(store, written, new Merges(store.losses()));
-    }
 
     @Override
     public Response respond(Request request) {
@@ -50,10 +45,12 @@ public record OtlpApi(Store store, LongAdder written, Merges merges) implements 
                                     + "; choose the protocol http/protobuf"));
         }
         var writer = new PointWriter(store);
-        var message = new MetricsMessage(store.losses(), merges, (points, ends) -> {
+        var message = new MetricsMessage(store.losses(), (samples, ends) -> {
             writer.writeEnds(ends);
-            writer.write(points);
-            written.add(points.size());
+            writer.write(
+                    samples.stream().map(DataPoints.Sample::point).toList(),
+                    index -> samples.get(index).origin());
+            written.add(samples.size());
         });
         try {
             ExportMetricsServiceResponse answer = message.read(request.unpackedBody());

@@ -7,8 +7,10 @@ import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.runtime.loop.Daemons;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -52,7 +54,7 @@ public final class LossWatch implements AutoCloseable {
                 () -> {
                     try {
                         publish(losses, tables);
-                        warnings = reads ? tables.losses(installation) : List.of();
+                        warnings = reads ? listed(tables.losses(installation)) : List.of();
                     } catch (StoreException e) {
                         LOG.debug("cannot store or read the problems about losses: {}", e.getMessage());
                     }
@@ -61,6 +63,15 @@ public final class LossWatch implements AutoCloseable {
                 INTERVAL_SECONDS,
                 TimeUnit.SECONDS);
         return this;
+    }
+
+    /** The leader keeps only the beginning of a long problem, so that names all reasons. */
+    private static List<String> listed(Map<String, String> problems) {
+        List<String> all = new ArrayList<>(problems.values());
+        if (all.size() > 1) {
+            all.add(0, "points are lost or merged for the reasons " + String.join(", ", problems.keySet()));
+        }
+        return all;
     }
 
     private void publish(Losses losses, WatchTables tables) {

@@ -51,9 +51,9 @@ final class Hosts implements LiveInput {
     private void start(Side side, int host, AtomicLong nextMs) {
         Runnable post = () -> {
             var lines = new StringBuilder();
-            while (nextMs.get() <= System.currentTimeMillis()) {
+            do {
                 lines.append(line(host, nextMs.getAndAdd(INTERVAL_MS)));
-            }
+            } while (nextMs.get() <= System.currentTimeMillis() - INTERVAL_MS);
             post(side, lines.toString());
         };
         streams.add(timer.scheduleAtFixedRate(post, host * INTERVAL_MS / count, INTERVAL_MS, TimeUnit.MILLISECONDS));
@@ -91,7 +91,9 @@ final class Hosts implements LiveInput {
 
     @Override
     public void verify() throws IOException {
-        assertThat(streams).as("no host has given up after an error").noneMatch(Future::isDone);
+        assertThat(streams.stream().filter(Future::isDone).limit(3))
+                .as("hosts that gave up")
+                .isEmpty();
         // VictoriaMetrics hides the latest points from queries.
         long endMs = System.currentTimeMillis() / MINUTE_MS * MINUTE_MS - MINUTE_MS - 5000;
         RangeQuery query = hour("sum_over_time(host_f7[1m])", endMs, MINUTE_MS);

@@ -71,6 +71,7 @@ final class PipelineSide extends Side {
 
     private void start(String program, int at, Map<String, String> settings) throws IOException {
         var environment = new HashMap<>(settings);
+        environment.put("MALLOC_ARENA_MAX", "2"); // as in the package
         environment.put("PORT0", Integer.toString(at));
         environment.put("CASSANDRA_CONTACT_POINTS", cassandra.address());
         environment.put("CASSANDRA_KEYSPACE", KEYSPACE);

@@ -2,6 +2,9 @@ package io.slipway.pipeline.timeseries.influx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.chunks.ConvertibleStorage;
+import io.slipway.pipeline.timeseries.chunks.StorageFormat;
+import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Store;
@@ -10,10 +13,13 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import io.slipway.pipeline.timeseries.testing.MemoryTables;
+import io.slipway.pipeline.timeseries.testing.PlainMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +104,43 @@ class InfluxApiTest {
     }
 
     @Test
+    void countsOtherValuesInOneRequestAndOtherPoliciesOfADatabase() {
+        post("/write", Map.of("db", "p"), "x,h=a a=1 60000000000\nx,h=a a=1 60000000000\nx.a,h=a value=2 60000000000");
+        post("/write", Map.of("db", "p", "rp", "autogen"), "x,h=a a=1 120000000000");
+        post("/write", Map.of("db", "p", "rp", "week"), "x,h=a a=1 180000000000");
+
+        assertThat(store.losses().counts())
+                .containsEntry("same-millisecond", 1L)
+                .containsEntry("several-databases", 1L);
+    }
+
+    @Test
+    void theUpkeepFindsWhatMergesBetweenInstances() {
+        var tables = new MemoryTables(StorageFormat.SHARED_LOG);
+        var found = new Losses();
+        Upkeep upkeep = MemoryStore.chunksOn(tables).upkeep(Duration.ofHours(1), Duration.ofHours(1));
+        upkeep.findMerges(found);
+        for (int instance = 1; instance <= 2; instance++) {
+            var storage = new ConvertibleStorage(new PlainMap(), MemoryStore.chunksOn(tables), tables);
+            storage.format();
+            var own = new InfluxApi(new MemoryStore(storage), () -> NOW, written);
+            Map.of(
+                            "db" + instance,
+                            "shared,h=a value=1 60000000000",
+                            "one",
+                            "close,h=a value=1 6000000000" + instance,
+                            "",
+                            "corrected,h=a value=" + instance + " 60000000007")
+                    .forEach((database, line) -> own.respond(new Request(
+                            "POST", "/write", Map.of("db", database), line.getBytes(StandardCharsets.UTF_8))));
+        }
+
+        upkeep.run();
+
+        assertThat(found.counts()).containsEntry("same-millisecond", 1L).containsEntry("several-databases", 1L);
+    }
+
+    @Test
     void repetitionsCorrectionsAndOtherSeriesAreNoLoss() {
         for (String value : List.of("1", "1", "2")) {
             post("/write", Map.of("db", "prod"), "cpu,host=a idle=" + value + ",user=3 1769817600000000001");
@@ -117,7 +160,7 @@ class InfluxApiTest {
 
         assertThat(problems())
                 .satisfiesExactly(
-                        one -> assertThat(one).contains("cpu.idle{host=a} in 'staging'", "several-databases"),
+                        one -> assertThat(one).contains("cpu.idle{host=a}", "several-databases"),
                         one -> assertThat(one).contains("door.state{site=?[2J}").doesNotContain("secret"),
                         one -> assertThat(one).contains("power{site=a} at 1970-01-01T00:00:01.769Z", "precision"));
     }

@@ -102,6 +102,25 @@ class OtlpApiTest {
     }
 
     @Test
+    void keepsVersionsOfALibraryApartAndCountsWhatStillMerges() throws IOException {
+        String sum = """
+                scope {name: "lib" version: "%s"} metrics {name: "sent" sum {
+                  data_points {time_unix_nano: 60000000000 as_int: 3 attributes {key: "code" value {int_value: 200}}}
+                  %s}}
+                """;
+        export(sum.formatted("1", ""));
+        export(sum.formatted("1", ""));
+        assertThat(store.losses().counts()).as("after a repetition").containsEntry("same-millisecond", 0L);
+
+        export(sum.formatted("2", """
+                data_points {time_unix_nano: 60000000000 as_int: 3 attributes {key: "code" value {string_value: "200"}}}
+                """));
+
+        assertThat(points()).hasSize(2);
+        assertThat(store.losses().counts()).containsEntry("same-millisecond", 1L);
+    }
+
+    @Test
     void storesWhatItCanAndNamesTheRest() throws IOException {
         ExportMetricsServiceResponse answer = export("""
                 metrics {name: "sent" sum {aggregation_temporality: AGGREGATION_TEMPORALITY_DELTA
