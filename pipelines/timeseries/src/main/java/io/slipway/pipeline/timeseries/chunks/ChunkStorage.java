@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +28,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -102,27 +103,29 @@ public final class ChunkStorage implements Storage {
     public CompletionStage<Void> write(Map<Track, List<StoredPoint>> tracks) {
         boolean shares = sharedWriter.hasRoom();
         Map<Track, List<StoredPoint>> shared = new LinkedHashMap<>();
-        Map<Track, List<StoredPoint>> notices = new LinkedHashMap<>();
+        Set<Track> notices = Collections.synchronizedSet(new LinkedHashSet<>());
         List<Supplier<CompletableFuture<?>>> own = new ArrayList<>();
-        var announces = new AtomicBoolean();
+
         tracks.forEach((track, points) -> {
             if (shares && SharedEntries.takes(points)) {
                 shared.put(track, points);
             } else {
-                notices.put(track, List.of());
-                own.add(prepare(track, points, format -> {
-                    announces.compareAndSet(false, format == StorageFormat.SHARED_LOG);
+
+                own.add(prepare(track, points, state -> {
+                    if (sharedWriter.needsNotice(track, state)) {
+                        notices.add(track);
+                    }
                 }));
             }
         });
         return CompletableFuture.allOf(
                 sharedWriter.append(shared),
-                Writes.all(own).thenCompose(stored -> sharedWriter.append(announces.get() ? notices : Map.of())));
+                Writes.all(own).thenCompose(stored -> sharedWriter.announceWrites(notices)));
     }
 
     /** Packs points on this thread, and returns what appends them to the own log of their track. */
     private Supplier<CompletableFuture<?>> prepare(
-            Track track, List<StoredPoint> points, Consumer<StorageFormat> formats) {
+            Track track, List<StoredPoint> points, Consumer<ChunkTables.State> states) {
         Map<Bucket, List<byte[]>> entries = new LinkedHashMap<>();
         long[] weight = {0};
         grouped(points).forEach((bucket, all) -> {
@@ -132,7 +135,7 @@ public final class ChunkStorage implements Storage {
             weight[0] += writer.finish();
             entries.put(bucket, blocks);
         });
-        return () -> log.append(track, entries, weight[0], formats);
+        return () -> log.append(track, entries, weight[0], states);
     }
 
     /**
@@ -193,7 +196,7 @@ public final class ChunkStorage implements Storage {
                         Collectors.collectingAndThen(Collectors.toList(), LogEntries::ofDeletions)));
         if (!entries.isEmpty()) {
             long weight = deletions.stream().mapToLong(Changes::weight).sum();
-            StoreException.await(log.append(track, entries, weight, format -> {}));
+            StoreException.await(log.append(track, entries, weight, state -> {}));
         }
         sharedWriter.announce(track);
     }

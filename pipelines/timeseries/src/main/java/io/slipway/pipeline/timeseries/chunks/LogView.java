@@ -79,8 +79,8 @@ final class LogView {
             }
 
             @Override
-            public void notice(Track track) {
-                cache.changed(track);
+            public void notice(Track track, boolean lasting) {
+                cache.changed(track, lasting);
             }
         });
     }
@@ -198,7 +198,7 @@ final class LogView {
                 }
 
                 @Override
-                public void notice(Track track) {}
+                public void notice(Track track, boolean lasting) {}
             });
             return left[0] >= 0;
         };

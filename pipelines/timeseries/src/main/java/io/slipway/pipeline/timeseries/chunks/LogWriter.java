@@ -88,19 +88,19 @@ final class LogWriter {
     /**
      * Appends entries to a track's own log that may be applied in any order, and that weigh so much together.
      *
-     * @param formats gets the format after each entry
+     * @param states gets the state after each entry
      */
     CompletableFuture<Void> append(
-            Track track, Map<Bucket, List<byte[]>> entries, long weight, Consumer<StorageFormat> formats) {
+            Track track, Map<Bucket, List<byte[]>> entries, long weight, Consumer<ChunkTables.State> states) {
         List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
         entries.forEach((bucket, some) -> some.forEach(entry -> writes.add(
                 () -> append("metric " + track.metric(), version -> tables.append(track, bucket, version, entry))
-                        .thenAccept(formats))));
+                        .thenAccept(states))));
         return Writes.all(writes).thenCompose(stored -> account(track, weight + maxWeight / MAX_WRITES));
     }
 
-    /** Appends one entry until its version is above the seal. The result is the format after that. */
-    CompletableFuture<StorageFormat> append(String log, LongFunction<CompletableFuture<Void>> entry) {
+    /** Appends one entry until its version is above the seal. The result is the state after that. */
+    CompletableFuture<ChunkTables.State> append(String log, LongFunction<CompletableFuture<Void>> entry) {
         return append(log, entry, 1);
     }
 
@@ -130,7 +130,7 @@ final class LogWriter {
                 + " times; check the clocks of the agents");
     }
 
-    private CompletableFuture<StorageFormat> append(
+    private CompletableFuture<ChunkTables.State> append(
             String log, LongFunction<CompletableFuture<Void>> entry, int attempt) {
         long version = nextVersion();
         return entry.apply(version).thenCompose(stored -> state()).thenCompose(state -> {
@@ -139,7 +139,7 @@ final class LogWriter {
                         "the keyspace no longer has chunks; it was emptied, or restored from a backup");
             }
             if (version > state.sealed()) {
-                return CompletableFuture.completedFuture(state.format());
+                return CompletableFuture.completedFuture(state);
             }
             lastVersion.accumulateAndGet(state.sealed(), Math::max);
             return attempt < MAX_ATTEMPTS

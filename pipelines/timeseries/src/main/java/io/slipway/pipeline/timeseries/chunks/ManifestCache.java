@@ -23,6 +23,7 @@ final class ManifestCache {
 
     private final ChunkTables tables;
     private final Map<Track, Slot> slots = new ConcurrentHashMap<>();
+    private final Set<Track> changing = ConcurrentHashMap.newKeySet();
     private final AtomicInteger rows = new AtomicInteger();
     private volatile AtomicReference<@Nullable Set<Track>> tracks = new AtomicReference<>();
 
@@ -32,6 +33,9 @@ final class ManifestCache {
 
     /** As {@link ChunkTables#manifests}. */
     List<Manifest> manifests(Track track, Bucket first, Bucket last) {
+        if (changing.contains(track)) {
+            return tables.manifests(track, first, last);
+        }
         Slot slot = slots.get(track);
         List<Manifest> found = slot == null ? null : slot.manifests.get();
         if (slot == null || found == null || slot.first.compareTo(first) > 0 || slot.last.compareTo(last) < 0) {
@@ -66,8 +70,15 @@ final class ManifestCache {
         return found;
     }
 
-    /** Forgets what a change of a track has outdated. */
-    void changed(Track track) {
+    /**
+     * Forgets what a change of a track has outdated.
+     *
+     * @param lasting whether more can come without a notice
+     */
+    void changed(Track track, boolean lasting) {
+        if (lasting) {
+            changing.add(track);
+        }
         slots.remove(track);
         Set<Track> known = tracks.get();
         if (known == null || !known.contains(track)) {

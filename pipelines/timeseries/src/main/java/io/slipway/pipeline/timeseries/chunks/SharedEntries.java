@@ -16,7 +16,8 @@ import java.util.Map;
  *
  * <p>An entry of a process has compressed parts, which are applied in their order. A part has sections, each with a
  * track and some points without details. The text of a series is only at its first use in a part, and an origin only
- * where it changes. A section without points is a notice: the track has changed in another way.
+ * where it changes. A section without points is a notice: the track has changed in another way. A lasting one also
+ * stands for later changes, until the next checkpoint.
  *
  * <p>A checkpoint has, for each track and bucket, the first and last version of its points in the log.
  */
@@ -39,7 +40,7 @@ final class SharedEntries {
     interface Reader {
         void point(Track track, String series, long atMs, Value value, long origin);
 
-        void notice(Track track);
+        void notice(Track track, boolean lasting);
     }
 
     private SharedEntries() {}
@@ -59,8 +60,8 @@ final class SharedEntries {
         return true;
     }
 
-    /** The parts for the sections of one write. */
-    static List<byte[]> parts(Map<Track, List<StoredPoint>> sections) {
+    /** The parts for the sections of one write, whose notices are {@code lasting} or not. */
+    static List<byte[]> parts(Map<Track, List<StoredPoint>> sections, boolean lasting) {
         List<byte[]> parts = new ArrayList<>();
         for (var each = sections.entrySet().iterator(); each.hasNext(); ) {
             var out = new ByteWriter();
@@ -70,6 +71,9 @@ final class SharedEntries {
             while (each.hasNext() && out.size() < PART_BYTES) {
                 var section = each.next();
                 write(section.getKey(), out).count(section.getValue().size());
+                if (section.getValue().isEmpty()) {
+                    out.flag(lasting);
+                }
                 for (StoredPoint point : section.getValue()) {
                     write(Series.tagsOf(point.series()), known, out).signed(point.atMs() - lastMs);
                     write(point, point.origin() != origin, out);
@@ -119,7 +123,7 @@ final class SharedEntries {
                 var track = new Track(in.text(), in.flag());
                 int points = in.size();
                 if (points == 0) {
-                    reader.notice(track);
+                    reader.notice(track, in.flag());
                 }
                 for (; points > 0; points--) {
                     int number = in.size();

@@ -7,7 +7,9 @@ import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +44,10 @@ final class SharedWriter {
     private final long maxWeight;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final Deque<Mark> marks = new ArrayDeque<>();
+
+    /** For each track, a version below that of its last lasting notice. */
+    private final Map<Track, Long> announced = new HashMap<>();
+
     private final Set<Integer> counted = new HashSet<>();
     private boolean appending;
     private long checkpoint;
@@ -71,16 +77,42 @@ final class SharedWriter {
     void announce(Track track) {
         if (log.lastFormat() == StorageFormat.SHARED_LOG
                 || StoreException.await(log.state()).format() == StorageFormat.SHARED_LOG) {
-            StoreException.await(append(Map.of(track, List.of())));
+            StoreException.await(append(Map.of(track, List.of()), false));
         }
     }
 
-    /** @param sections points that {@link SharedEntries#takes} accepts, or none for a notice */
-    CompletableFuture<Void> append(Map<Track, List<StoredPoint>> sections) {
+    /**
+     * Whether a write to a track's own log needs {@link #announceWrites}. An earlier notice will do while it is above
+     * the seal, and so after every checkpoint.
+     *
+     * @param state was read after that write
+     */
+    synchronized boolean needsNotice(Track track, ChunkTables.State state) {
+        return state.format() == StorageFormat.SHARED_LOG && announced.getOrDefault(track, 0L) <= state.sealed();
+    }
+
+    /** Keeps all processes from caching some tracks until the next checkpoint. */
+    CompletableFuture<Void> announceWrites(Set<Track> tracks) {
+        long before = log.lastVersion();
+        Map<Track, List<StoredPoint>> notices = new LinkedHashMap<>();
+        tracks.forEach(track -> notices.put(track, List.of()));
+        return append(notices, true).thenRun(() -> remember(tracks, before));
+    }
+
+    private synchronized void remember(Set<Track> tracks, long version) {
+        tracks.forEach(track -> announced.put(track, version));
+    }
+
+    /** @param points such as {@link SharedEntries#takes} accepts */
+    CompletableFuture<Void> append(Map<Track, List<StoredPoint>> points) {
+        return append(points, false);
+    }
+
+    private CompletableFuture<Void> append(Map<Track, List<StoredPoint>> sections, boolean lasting) {
         if (sections.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        List<Waiting> parts = SharedEntries.parts(sections).stream()
+        List<Waiting> parts = SharedEntries.parts(sections, lasting).stream()
                 .map(part -> new Waiting(part, new CompletableFuture<>()))
                 .toList();
         boolean first;
@@ -141,8 +173,8 @@ final class SharedWriter {
         return group;
     }
 
-    private CompletableFuture<Void> look(StorageFormat format) {
-        if (format != StorageFormat.SHARED_LOG) {
+    private CompletableFuture<Void> look(ChunkTables.State state) {
+        if (state.format() != StorageFormat.SHARED_LOG) {
             throw StoreException.retry("the keyspace no longer has a shared log; it was restored from a backup");
         }
         return mark() ? tables.sharedHeads().thenAccept(this::learn) : CompletableFuture.completedFuture(null);

@@ -13,25 +13,23 @@ public final class Merges {
 
     /** For each key, what came with it last, and from whom. */
     private static final class Table {
-        private final long[] keys = new long[1 << SLOT_BITS];
-        private final int[] marks = new int[keys.length];
-        private final int[] senders = new int[keys.length];
-        private final int[] contents = new int[keys.length];
+        /** A slot has the key, the mark with the sender, and the content side by side, for one read of memory. */
+        private final long[] slots = new long[3 << SLOT_BITS];
+
         private boolean otherMark;
         private boolean otherSender;
         private boolean otherContent;
 
         /** Returns whether it had the key, and notes how that differed. */
         boolean put(long key, int mark, int sender, int content) {
-            int slot = (int) (((key ^ (key >>> 32)) * GOLDEN_RATIO) >>> (Long.SIZE - SLOT_BITS));
-            boolean known = keys[slot] == key;
-            otherMark = marks[slot] != mark;
-            otherSender = senders[slot] != sender;
-            otherContent = contents[slot] != content;
-            keys[slot] = key;
-            marks[slot] = mark;
-            senders[slot] = sender;
-            contents[slot] = content;
+            int at = 3 * (int) (((key ^ (key >>> 32)) * GOLDEN_RATIO) >>> (Long.SIZE - SLOT_BITS));
+            boolean known = slots[at] == key;
+            otherMark = (int) (slots[at + 1] >> 32) != mark;
+            otherSender = (int) slots[at + 1] != sender;
+            otherContent = slots[at + 2] != content;
+            slots[at] = key;
+            slots[at + 1] = ((long) mark << 32) | Integer.toUnsignedLong(sender);
+            slots[at + 2] = content;
             return known;
         }
     }

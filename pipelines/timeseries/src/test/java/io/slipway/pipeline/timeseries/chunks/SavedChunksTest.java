@@ -63,8 +63,8 @@ class SavedChunksTest {
             }
 
             @Override
-            public void notice(Track track) {
-                read.add(track.metric());
+            public void notice(Track track, boolean lasting) {
+                read.add(track.metric() + " " + lasting);
             }
         });
 
@@ -73,7 +73,7 @@ class SavedChunksTest {
                         "wärme false site=Süd 5 9223372036854775807 0",
                         "wärme false site=Nord -5 0.30000000000000004 -3",
                         "wärme true site=Süd 6 0 0",
-                        "n".repeat(100));
+                        "n".repeat(100) + " true");
         assertThat(SharedEntries.readCheckpoint(entries.get(1)))
                 .isEqualTo(Map.of(new Place(Track.endsOf("wärme"), Bucket.of(-5)), new Versions(7, 9)));
     }

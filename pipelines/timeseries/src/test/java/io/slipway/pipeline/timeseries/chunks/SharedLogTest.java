@@ -154,6 +154,26 @@ class SharedLogTest {
     }
 
     @Test
+    void largeWritesNeedOneNoticeForEachCheckpoint() {
+        for (int write = 1; write <= 6; write++) {
+            if (write % 3 == 1) {
+                round(HOUR);
+                assertThat(countAll(reader.forQuery())).isEqualTo(1000L * (write - 1));
+            }
+            accesses.clear();
+
+            writer.write(
+                    PlainMap.TRACK,
+                    IntStream.range(1000 * write, 1000 * write + 1000)
+                            .mapToObj(i -> point("m", i, i).get(0))
+                            .toList());
+
+            assertThat(accesses.contains("appendShared")).isEqualTo(write % 3 == 1);
+            assertThat(countAll(reader.forQuery())).isEqualTo(1000L * write);
+        }
+    }
+
+    @Test
     void aQueryStartsAgainIfTheLogIsTrimmedWhileItIsRead() {
         round(HOUR);
         assertThat(values()).isEmpty();
