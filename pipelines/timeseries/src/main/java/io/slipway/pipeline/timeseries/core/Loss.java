@@ -20,7 +20,8 @@ public enum Loss {
     TIME_IN_1970(
             "points were stored with a time in early 1970",
             "The unit of time is probably wrong; correct it or the parameter precision, and remove the points with"
-                    + " 'slipway pipeline delete METRIC --end 1970-03-01T00:00:00Z'"),
+                    + " 'slipway pipeline delete METRIC --start 1970-01-01T00:00:00Z"
+                    + " --end 1970-03-01T00:00:00Z'"),
     LATE_IN_ROLL_UP(
             "late points were removed, because their roll-ups may already count them",
             "If they are new, send all points of these intervals again, and raise the age in retention.rules");
