@@ -40,11 +40,12 @@ public final class LossWatch implements AutoCloseable {
         this.installation = installation;
         List<String> labels = Stream.of(Loss.values()).map(Loss::label).toList();
         for (String label : settings.list("IGNORED_LOSSES")) {
-            if (labels.contains(label)) {
-                ignored.add(Loss.values()[labels.indexOf(label)]);
-            } else {
-                settings.problem("IGNORED_LOSSES", label, "some of " + String.join(", ", labels));
-            }
+            Stream.of(Loss.values())
+                    .filter(loss -> loss.label().equals(label))
+                    .findAny()
+                    .ifPresentOrElse(
+                            ignored::add,
+                            () -> settings.problem("IGNORED_LOSSES", label, "some of " + String.join(", ", labels)));
         }
     }
 
