@@ -86,6 +86,7 @@
         <module>pipelines/batch</module>
         <module>pipelines/delivery</module>
         <module>installer/program</module>
+        <module>manual</module>
         <module>distribution</module>
         <module>platform/test/benchmarks</module>
         <module>platform/test/system-tests</module>

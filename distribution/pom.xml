@@ -57,6 +57,13 @@
             <artifactId>pipeline-timeseries</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- It only runs in this build. This scope keeps it and its libraries out of the list of a release's contents. -->
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-manual</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -145,7 +152,7 @@
                         </goals>
                         <configuration>
                             <includeGroupIds>io.slipway</includeGroupIds>
-                            <excludeArtifactIds>slipway-installer</excludeArtifactIds>
+                            <excludeArtifactIds>slipway-installer,slipway-manual</excludeArtifactIds>
                             <useRepositoryLayout>true</useRepositoryLayout>
                             <copyPom>true</copyPom>
                             <addParentPoms>true</addParentPoms>
@@ -205,6 +212,9 @@
                                     <directory>${project.basedir}/..</directory>
                                     <includes>
                                         <include>LICENSE</include>
+                                        <include>README.md</include>
+                                        <include>CHANGELOG.md</include>
+                                        <include>docs/**</include>
                                         <include>schemas/*.json</include>
                                     </includes>
                                 </resource>
@@ -250,6 +260,24 @@
                                 <delete dir="${slipway.layout}/lib" />
                                 <delete dir="${slipway.layout}/repository" />
                                 <delete dir="${slipway.layout}/universe" />
+                                <delete dir="${slipway.layout}/docs" />
+                                <delete dir="${slipway.layout}/manual" />
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>manual</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <java classname="io.slipway.manual.ManualBuild" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                                    <jvmarg value="-XX:TieredStopAtLevel=1" />
+                                    <arg file="${project.basedir}/.." />
+                                    <arg file="${slipway.layout}/manual" />
+                                </java>
                             </target>
                         </configuration>
                     </execution>

@@ -15,6 +15,10 @@
             <artifactId>slipway-http</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-runtime</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.webjars.npm</groupId>
             <artifactId>preact</artifactId>
             <version>10.27.2</version>

@@ -57,7 +57,12 @@ final class Release {
 
     private static Release build(Path folder) {
         Commands.attempt(
-                        List.of(CHECKOUT.resolve("slipway").toString(), "dist", "--output", folder.toString()),
+                        List.of(
+                                CHECKOUT.resolve("slipway").toString(),
+                                "dist",
+                                "--packages",
+                                "--output",
+                                folder.toString()),
                         "",
                         Map.of("JAVA_HOME", System.getProperty("java.home")))
                 .orFail();

@@ -23,6 +23,7 @@ import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.Archives;
 import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.installer.release.SignedSums;
 import io.slipway.installer.rollout.BackupFolder;
 import io.slipway.installer.rollout.LostState;
 import io.slipway.installer.rollout.MasterGrowth;
@@ -225,8 +226,12 @@ final class Session implements AutoCloseable {
                 .map(archives()::pack);
     }
 
-    /** Copies an archive from {@code ./slipway dist}. */
+    /** Copies an archive from {@code ./slipway dist}. Every archive from outside passes here. */
     ReleaseArchive archive(Path path) {
+        inventory.releaseKey().ifPresent(key -> {
+            SignedSums.verify(path, key);
+            note("verified the signature of " + path.getFileName());
+        });
         return archives().keep(path);
     }
 

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
                     + " it waits for each."
                     + " It stops at the first failure: run it again to continue, or go back with 'slipway install"
                     + " rollback'. Hosts keep the new and the previous release; older ones are removed at the end."
-                    + " 'slipway install finalize' completes the upgrade."
+                    + " 'slipway install finalize' completes the upgrade. With a release-key in cluster.yaml, an"
+                    + " archive is refused unless the SHA256SUMS beside it has its checksum and is signed by that key."
         },
         footer = {
             "%nExamples:",

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param ipDetect shell script that prints the address by which other hosts reach a host
  * @param ipDetectFile local file with that script
  * @param archive from {@code ./slipway dist}; empty for the distribution that the installer runs from
+ * @param releaseKey the public key of minisign that has to have signed every archive
  * @param javaHome of the hosts; empty for the Java in the archive, else an installed one
  * @param masterSettings additional lines for {@code master.conf}
  * @param agentSettings additional lines for {@code agent.conf}
@@ -43,6 +44,7 @@ public record Inventory(
         Optional<String> ipDetect,
         Optional<String> ipDetectFile,
         Optional<String> archive,
+        Optional<String> releaseKey,
         Optional<String> javaHome,
         Map<String, String> masterSettings,
         Map<String, String> agentSettings,
@@ -150,6 +152,7 @@ public record Inventory(
                 script,
                 ipDetectFile,
                 archive,
+                releaseKey,
                 javaHome,
                 masterSettings,
                 ofAgents,

@@ -130,6 +130,7 @@ public final class InventoryReader {
                 text(Key.IP_DETECT, "a shell script", text -> !text.isBlank()),
                 ipDetectFile(),
                 file(Key.ARCHIVE),
+                text(Key.RELEASE_KEY, Key.RELEASE_KEY.expected(), text -> text.matches("RW[A-Za-z0-9+/]{54}")),
                 text(Key.JAVA_HOME, "a folder such as /usr/lib/jvm/java-17", text -> text.startsWith("/")),
                 settings(Key.MASTER_SETTINGS, io.slipway.settings.Role.MASTER),
                 agentSettings(),

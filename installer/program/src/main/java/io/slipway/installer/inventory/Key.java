@@ -123,6 +123,12 @@ public enum Key {
             "a file",
             "the distribution that the installer runs from",
             "Archive from `slipway dist` to install."),
+    RELEASE_KEY(
+            "release-key",
+            "",
+            "a public key of minisign, which begins with RW",
+            "none",
+            "Only archives that this key has [signed](../download.md#verifying-upgrades-of-a-cluster) are installed."),
     JAVA_HOME(
             "java-home",
             "",

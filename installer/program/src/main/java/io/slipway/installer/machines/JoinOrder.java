@@ -105,6 +105,7 @@ public record JoinOrder(
                 hosts.ipDetect(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 hosts.javaHome(),
                 Map.of(),
                 hosts.agentSettings(),

@@ -39,7 +39,7 @@ public record ReleaseArchive(Path file, ReleaseId id) {
      */
     public static ReleaseArchive of(Path file) {
         if (!Files.isReadable(file)) {
-            throw new ReleaseException("there is no archive " + file + "; build one with './slipway dist'");
+            throw missing(file);
         }
         List<String> names = names(file);
         String top = names.isEmpty() ? "" : names.get(0).replaceAll("/.*", "");
@@ -52,6 +52,10 @@ public record ReleaseArchive(Path file, ReleaseId id) {
                 : Optional.empty();
         String digest = digest(file);
         return new ReleaseArchive(file, new ReleaseId(id(file, top, digest), digest, java));
+    }
+
+    static ReleaseException missing(Path file) {
+        return new ReleaseException("there is no archive " + file + "; build one with './slipway dist'");
     }
 
     static List<String> names(Path file) {
@@ -163,7 +167,7 @@ public record ReleaseArchive(Path file, ReleaseId id) {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    private static String digest(Path file) {
+    static String digest(Path file) {
         MessageDigest digest = Sha256.digest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
             in.transferTo(java.io.OutputStream.nullOutputStream());

@@ -92,6 +92,7 @@ public final class CommandTree {
                 "  slipway app status /shop/api    show why it waits or crashes",
                 "  slipway app log /shop/api -f    follow its output; --grep searches it",
                 "  slipway package install kafka   install a package",
+                "  slipway help topics             list the pages of the manual",
                 "%nCommands connect to $SLIPWAY_URL, else to the cluster selected with 'slipway cluster use', else to",
                 "http://127.0.0.1:7070."
             })
@@ -201,6 +202,9 @@ public final class CommandTree {
         } else {
             line = root(context, more.get(), Map.of());
             if (noun.equals(COMPLETION) || !line.getSubcommands().containsKey(noun)) {
+                if (asksForPage(given, noun)) {
+                    return HelpTopics.ofProcess(context).show(noun);
+                }
                 line = commandLine(context, more.get());
             }
         }
@@ -210,6 +214,13 @@ public final class CommandTree {
                     .removeSubcommand(VOLUME);
         }
         return line.execute(literal(args));
+    }
+
+    private static boolean asksForPage(String[] given, String word) {
+        return given.length == 2
+                && given[0].equals("help")
+                && !word.startsWith("-")
+                && !List.of(COMPLETION, "help").contains(word);
     }
 
     /** The parser replaces {@code @name} by the content of that file. Words after {@code --} are for other programs. */

@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * The result of a call of the command line. Time is simulated: pauses advance it.
@@ -28,6 +29,10 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     static CommandRun of(Map<String, String> environment, String input, String... args) {
+        return of(environment, input, context -> Cli.run(context, args, List::of));
+    }
+
+    static CommandRun of(Map<String, String> environment, String input, ToIntFunction<Context> command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         SimulatedTime time = new SimulatedTime();
@@ -39,7 +44,7 @@ record CommandRun(int exitCode, String out, String err) {
                 time::advance,
                 (uri, tls) -> new NetworkTransport(
                         uri, NetworkTransport.CONNECT_TIMEOUT, NetworkTransport.ANSWER_TIMEOUT, tls));
-        int exitCode = Cli.run(context, args, List::of);
+        int exitCode = command.applyAsInt(context);
         return new CommandRun(exitCode, out.toString(), err.toString());
     }
 }

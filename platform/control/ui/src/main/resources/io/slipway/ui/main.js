@@ -98,6 +98,7 @@ function Preferences({ onHelp }) {
         <option value="light">Light theme</option>
         <option value="dark">Dark theme</option>
       </select>
+      <a href="/docs/">Manual</a>
       <button type="button" class="link" data-key="?" onClick=${onHelp}>Keyboard</button>
       ${user && html`<button type="button" class="link" onClick=${logOut}>Log out ${user}</button>`}
       ${about?.version && html`<small>Slipway ${about.version} ${about.commit}</small>`}

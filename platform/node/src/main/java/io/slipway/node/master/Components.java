@@ -95,6 +95,7 @@ import io.slipway.services.http.ServicesApi;
 import io.slipway.topology.discovery.DiscoveryApi;
 import io.slipway.topology.names.NodeDns;
 import io.slipway.topology.network.leader.NetworkApi;
+import io.slipway.ui.ManualPages;
 import io.slipway.ui.UiPages;
 import io.slipway.validation.DefinitionsApi;
 import io.slipway.vips.VipsApi;
@@ -191,6 +192,10 @@ public final class Components {
             Wiring.serving(ProductionApi.COMPONENT, ProductionWiring::api),
             Wiring.running(HistoryApi.COMPONENT, Components::history),
             Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
+            Wiring.serving(
+                    ManualPages.COMPONENT,
+                    context -> new ManualPages(
+                            context.base().process().distribution().manual())),
             Wiring.serving(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */

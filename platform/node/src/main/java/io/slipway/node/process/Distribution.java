@@ -33,6 +33,11 @@ public record Distribution(Path root) {
         return root.resolve("universe");
     }
 
+    /** The manual as HTML. */
+    public Path manual() {
+        return root.resolve("manual").resolve("html");
+    }
+
     /** The programs of packages and pipelines, in Maven layout. */
     public Path repository() {
         return root.resolve("repository");

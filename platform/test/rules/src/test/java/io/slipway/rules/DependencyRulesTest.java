@@ -104,7 +104,8 @@ class DependencyRulesTest {
             may("folders", "access master scheduler jobs membership replication http runtime resources " + API),
             may("history", "json http runtime master scheduler endpoints mesosapi marathonapi resources"),
             may("backups", "json http runtime replication membership jobs"),
-            may("ui", "http"),
+            may("ui", "http runtime"),
+            may("manual", "http runtime"),
             may("universe.discovery", "client http runtime"),
             may("universe.framework", "framework placement http runtime resources " + API),
             may("universe.kafka", SERVICE_SDK),
@@ -409,6 +410,7 @@ class DependencyRulesTest {
                 "io.slipway.agent.logs.forward..",
                 "io.slipway.mesoswire..",
                 "io.slipway.pipeline.timeseries..");
+        onlyIn("org.commonmark..", "io.slipway.manual..");
         onlyIn("org.xbill..", "io.slipway.dns.server..");
         onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");

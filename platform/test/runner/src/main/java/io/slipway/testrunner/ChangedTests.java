@@ -92,6 +92,7 @@ public final class ChangedTests {
         folders.put("vagrant/", List.of());
         folders.put("benchmarks/", List.of());
         folders.put("examples/", List.of("system"));
+        folders.put("manual/", List.of("system"));
         folders.put("docs/", List.of());
         List.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
                 .forEach(page -> folders.put(page, List.of()));

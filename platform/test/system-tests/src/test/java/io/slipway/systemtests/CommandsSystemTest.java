@@ -44,13 +44,27 @@ class CommandsSystemTest {
 
     /** Help must work with each class path. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "up", "install", "app log"})
+    @ValueSource(strings = {"", "up", "install", "app log", "deploy", "bundle", "completion"})
     void helpIsACommandToo(String command) {
         String[] arguments = ("help " + command).strip().split(" ");
         Slipway.Outcome help = Slipway.run(Map.of(), Duration.ofMinutes(1), arguments);
 
         assertThat(help.exitCode()).as(help.err()).isZero();
         assertThat(help.out()).contains(("Usage: slipway " + command).strip());
+    }
+
+    @Test
+    void helpShowsThePagesOfTheManual() {
+        Map.of(
+                        "topics", "cluster/install",
+                        "volumes", "slipway volume",
+                        "docs/cluster/security.md", "openssl",
+                        "disk-full", "disk")
+                .forEach((topic, text) -> {
+                    Slipway.Outcome page = Slipway.run(Map.of(), Duration.ofMinutes(1), "help", topic);
+                    assertThat(page.exitCode()).as(page.err()).isZero();
+                    assertThat(page.out()).contains(text).doesNotContain("Usage: slipway");
+                });
     }
 
     @Test

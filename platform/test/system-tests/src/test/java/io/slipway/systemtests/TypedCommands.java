@@ -18,10 +18,12 @@ record TypedCommands(Path folder, Map<String, String> environment) {
 
     /** The blocks of commands on a page. */
     static List<String> of(Path page) throws IOException {
-        return BLOCK.matcher(Files.readString(page))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+        return of(Files.readString(page));
+    }
+
+    /** The blocks of commands in a part of a page. */
+    static List<String> of(String text) {
+        return BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
     }
 
     /** Their output and errors. All must succeed. */

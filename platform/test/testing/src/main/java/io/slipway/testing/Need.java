@@ -46,6 +46,7 @@ public enum Need {
     MINIO(
             "MinIO (micromamba create -p ~/.cache/minio --override-channels -c conda-forge minio-server)",
             "[ -x \"$HOME/.cache/minio/bin/minio\" ]"),
+    MINISIGN("minisign (apt-get install minisign)", programs("minisign")),
     NETWORK_TOOLS("network tools (apt-get install iproute2 nftables conntrack)", programs("ip", "nft", "conntrack")),
     NODE("Node.js and npm (apt-get install npm)", programs("node", "npm")),
     OPENSSL("OpenSSL (apt-get install openssl)", programs("openssl")),
@@ -65,6 +66,7 @@ public enum Need {
             "ls \"$HOME\"/.cache/pyspark-4.1.2/conda-meta/grpcio-status-* >/dev/null 2>&1"),
     RESTIC("restic (apt-get install restic)", programs("restic")),
     RESTIC_OF_DEBIAN_13("restic 0.18 (.ci/restic)", "\"$HOME/.cache/restic-0.18/usr/bin/restic\" version"),
+    RPM("rpm and man (apt-get install rpm man-db)", programs("rpm", "man")),
     RSYSLOG("rsyslog (apt-get install rsyslog)", programs("/usr/sbin/rsyslogd")),
     SHOP_IMAGES(
             "programs for images (apt-get install nginx-light postgresql-15 python3-pip python3-pg8000 python3-redis)",

@@ -75,6 +75,10 @@ public record ProblemLines(Optional<ProblemReport> report) {
         if (all.size() > limit) {
             terminal.line(INDENT + "and " + (all.size() - limit) + " more: 'slipway health'");
         }
+        if (terminal.screen() && !all.isEmpty()) {
+            terminal.line(INDENT + "The manual explains each kind, as in 'slipway help "
+                    + all.get(0).kind() + "'.");
+        }
         List<String> unchecked = unchecked();
         if (!unchecked.isEmpty()) {
             terminal.line("Not checked  " + unchecked.stream().limit(limit).collect(Collectors.joining(", "))

@@ -34,6 +34,8 @@ export const links = {
   /** The services whose ids have this text. */
   search: q => withQuery('/ui/services', { q }),
   task: (agent, framework, task) => withQuery('/ui/task', { agent, framework, task }),
+  /** The section of the manual on a kind of problem. */
+  problem: kind => `/docs/reference/problems.html#${encodeURIComponent(kind)}`,
   /** The page of a service itself, behind the front door. */
   site: name => `/service/${escaped(name)}/`,
 };

@@ -38,7 +38,7 @@ function Problem({ of, alerts }) {
         <a href=${to}><b>${of.subject}</b></a>
         <span class="soft"> · ${words(of.kind).replace('Vip', 'VIP')} · <${Time} at=${of.since} /></span>
         <small><${Folded} text=${sentence(of.cause)} /></small>
-        <small>Next: <code>${of.next}</code></small>
+        <small>Next: <code>${of.next}</code> · <a href=${links.problem(of.kind)}>What this means</a></small>
       </div>
       <${SilenceOf} problem=${of} alerts=${alerts} />
       <a class="button small" href=${to}>${text}</a>

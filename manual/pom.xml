@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.slipway</groupId>
+        <artifactId>slipway</artifactId>
+        <version>${revision}</version>
+    </parent>
+    <artifactId>slipway-manual</artifactId>
+    <description>Turns the pages of docs/ into HTML, text and man pages while a distribution is built</description>
+    <dependencies>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-http</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.commonmark</groupId>
+            <artifactId>commonmark-ext-gfm-tables</artifactId>
+            <version>0.33.0</version>
+        </dependency>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-testing</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.assertj</groupId>
+            <artifactId>assertj-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,100 @@
+package io.slipway.cli;
+
+import io.slipway.cli.command.CommandErrors;
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Context;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * {@code slipway help TOPIC}: shows a page of the manual.
+ *
+ * @param folder has the texts, and the file {@code names} that maps words to them
+ */
+record HelpTopics(Context context, Path folder) {
+    private static final int SUGGESTIONS = 5;
+    private static final String PAGER = "if [ -n \"${PAGER:-}\" ]; then eval \"$PAGER\";"
+            + " elif command -v less >/dev/null; then less -FX; else cat; fi";
+
+    static HelpTopics ofProcess(Context context) {
+        return new HelpTopics(context, Path.of(System.getProperty("slipway.dist", "."), "manual", "text"));
+    }
+
+    /** Returns the exit code. The topic may also be written as messages name it: {@code docs/cluster/install.md}. */
+    int show(String topic) {
+        String word = topic.toLowerCase(Locale.ROOT).strip().replaceAll("^/?docs/|\\.(md|html)(#.*)?$", "");
+        try {
+            Map<String, String> names = names();
+            String plain = word.replace(' ', '-');
+            String name = names.getOrDefault(plain, names.get(plain + "s"));
+            if (name == null) {
+                return failed(CommandException.usage(unknown(topic, word, names)));
+            }
+            print(folder.resolve(name + ".txt"));
+            return 0;
+        } catch (IOException | UncheckedIOException e) {
+            return failed(new CommandException("cannot read the manual in " + folder + "; install Slipway again"));
+        }
+    }
+
+    private int failed(CommandException failure) {
+        return CommandErrors.report(
+                context.terminal(),
+                context.environment(),
+                "slipway",
+                failure,
+                String.valueOf(failure.getMessage()),
+                false);
+    }
+
+    private Map<String, String> names() throws IOException {
+        Map<String, String> names = new LinkedHashMap<>();
+        for (String line : Files.readAllLines(folder.resolve("names"))) {
+            names.put(line.substring(0, line.indexOf(' ')), line.substring(line.indexOf(' ') + 1));
+        }
+        return names;
+    }
+
+    private String unknown(String topic, String word, Map<String, String> names) throws IOException {
+        record Hit(String name, long count) {}
+        Pattern sought = Pattern.compile(Pattern.quote(word), Pattern.CASE_INSENSITIVE);
+        List<Hit> hits = new ArrayList<>();
+        for (String name : new LinkedHashSet<>(names.values())) {
+            String text = Files.readString(folder.resolve(name + ".txt")).replace('\n', ' ');
+            hits.add(new Hit(name, sought.matcher(text).results().count()));
+        }
+        List<String> best = hits.stream()
+                .filter(hit -> hit.count() > 0 && !word.isEmpty())
+                .sorted(Comparator.comparing((Hit hit) -> hit.name().matches("(reference|develop)/.*|changelog"))
+                        .thenComparing(hit -> -hit.count()))
+                .limit(SUGGESTIONS)
+                .map(Hit::name)
+                .toList();
+        return "there is no command or topic '" + topic + "'."
+                + (best.isEmpty() ? "" : " These topics mention it: " + String.join(", ", best) + ".")
+                + " 'slipway help topics' lists all topics, and 'slipway help' all commands.";
+    }
+
+    private void print(Path text) throws IOException {
+        if (context.terminal().screen()) {
+            Process pager = new ProcessBuilder("sh", "-c", PAGER)
+                    .inheritIO()
+                    .redirectInput(text.toFile())
+                    .start();
+            if (pager.onExit().join().exitValue() == 0) {
+                return;
+            }
+        }
+        context.terminal().line(Files.readString(text));
+    }
+}

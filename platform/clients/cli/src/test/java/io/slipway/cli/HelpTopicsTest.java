@@ -1,0 +1,53 @@
+package io.slipway.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HelpTopicsTest {
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void write() throws IOException {
+        Files.writeString(
+                folder.resolve("names"), "reference/apps reference/apps\napps/probes checks\nhealth-checks checks\n");
+        Files.writeString(folder.resolve("checks.txt"), "A readiness\ncheck.\n");
+        Files.createDirectory(folder.resolve("reference"));
+        Files.writeString(folder.resolve("reference/apps.txt"), "Readiness check, readiness check.\n");
+    }
+
+    private CommandRun help(String topic) {
+        return CommandRun.of(Map.of(), "", context -> new HelpTopics(context, folder).show(topic));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"health-checks", "Health check", "apps/probes", "docs/apps/probes.md#timing"})
+    void aTopicIsFoundAsPeopleAndMessagesWriteIt(String topic) {
+        assertThat(help(topic)).isEqualTo(new CommandRun(0, "A readiness\ncheck.\n", ""));
+    }
+
+    @Test
+    void anUnknownTopicIsAnErrorThatNamesGuidesFirst() {
+        CommandRun unknown = help("readiness check");
+
+        assertThat(unknown.exitCode()).isEqualTo(2);
+        assertThat(unknown.err()).contains("'readiness check'", "mention it: checks, reference/apps.");
+        assertThat(help("../names").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void aMissingManualIsReported() throws IOException {
+        Files.delete(folder.resolve("names"));
+
+        assertThat(help("checks").err()).contains("cannot read the manual in " + folder);
+    }
+}
