@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,6 +108,21 @@ abstract class UiPagesAndLimits extends UiPart {
         ui.sees("cannot reach the bank");
         ui.open("/ui/service/shop/search/-/logs");
         ui.sees("indexed");
+    }
+
+    @Test
+    @Order(2)
+    void aProblemLeadsToTheManualAndItsSearch() {
+        ui.open("/ui/");
+        ui.click("What this means");
+        PlaywrightAssertions.assertThat(ui.page().locator("h3:target")).isInViewport();
+        ui.fill("Search the manual", "health checks");
+        ui.sees("sections have all these words");
+        ui.page().keyboard().press("Enter");
+        PlaywrightAssertions.assertThat(ui.page()).hasURL(Pattern.compile("/docs/apps/health-checks\\.html"));
+        ui.inspect("manual");
+        ui.click("Web UI");
+        ui.sees("Needs attention");
     }
 
     @Test
