@@ -48,7 +48,7 @@ class ChangedTestsTest {
 
     @Test
     void aPageNeedsTheTestsThatFollowIt() {
-        assertThat(after("docs/cluster/sizing.md").parts()).isEmpty();
+        assertThat(after("docs/cluster/air-gap.md").parts()).isEmpty();
         assertThat(after("docs/cluster/install.md").tests()).contains("io.slipway.installerchecks.InstallGuideTest");
         assertThat(after("README.md").tests()).contains("io.slipway.systemtests.DocumentedCommandsSystemTest");
         assertThat(after("docs/ci/deploy.md").tests()).contains("io.slipway.systemtests.DeploySystemTest");
