@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,10 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Follows docs/cluster/install.md step by step, from new hosts to the uninstallation. All command blocks run in their
- * order, and unchanged except for the addresses of the hosts. The test does what the text between them says: it edits
- * {@code cluster.yaml}, provides the archive, and types the cluster's name. {@link ClusterLife} has the checks in
- * between. The private key is only in an SSH agent.
+ * Follows the guides to installing, to nodes and to upgrading step by step, on new hosts. All {@code sh} blocks run in
+ * their order, with the uninstallation last, and unchanged except for the addresses of the hosts. The test does what
+ * the text between them says: it edits {@code cluster.yaml}, provides the archive, and types the cluster's name.
+ * {@link ClusterLife} has the checks in between. The private key is only in an SSH agent.
  *
  * <p>The hosts begin with a real build of the previous release. The upgrade is moved to right after the login, so that
  * the other commands work on the release under test.
@@ -37,11 +38,12 @@ import org.junit.jupiter.api.Timeout;
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.HISTORY})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallGuideTest {
-    private static final Path PAGE = Checkout.path("docs/cluster/install.md");
+    private static final List<String> PAGES =
+            List.of("docs/cluster/install.md", "docs/cluster/nodes.md", "docs/cluster/upgrading.md");
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.*?)^ *```$", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern PHASE = Pattern.compile("slipway install ([a-z-]+)");
 
-    /** The addresses on the page, and the test hosts for them. */
+    /** The addresses on the pages, and the test hosts for them. */
     private static final Map<String, String> HOSTS =
             Map.of("10.0.0.1", "m1", "10.0.0.11", "a1", "10.0.0.12", "a2", "10.0.0.13", "a3", "10.0.0.21", "p1");
 
@@ -111,9 +113,13 @@ class InstallGuideTest {
 
     /** No block can run without those before it. */
     private void follow() throws IOException {
-        List<String> blocks = blocks(Files.readString(PAGE));
+        List<String> blocks = new ArrayList<>();
+        for (String page : PAGES) {
+            blocks.addAll(blocks(Files.readString(Checkout.path(page))));
+        }
+        blocks.sort(Comparator.comparing(block -> phase(block).equals("uninstall")));
         assertThat(phases(String.join("", blocks)))
-                .as("phases on the page, in this order")
+                .as("phases on the pages, in this order")
                 .containsSubsequence("init", "validate", "preflight", "plan", "add-node", "remove-node", "upgrade")
                 .endsWith("rollback", "finalize", "uninstall")
                 .contains("status", "postflight");
@@ -220,7 +226,7 @@ class InstallGuideTest {
         return PHASE.matcher(text).results().map(found -> found.group(1)).toList();
     }
 
-    /** The page's addresses, the longest first, because some are prefixes of others. */
+    /** The pages' addresses, the longest first, because some are prefixes of others. */
     private String translated(String text) {
         List<String> addresses = new ArrayList<>(HOSTS.keySet());
         addresses.sort((a, b) -> b.length() - a.length());

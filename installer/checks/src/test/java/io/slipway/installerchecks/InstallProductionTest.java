@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 @LongTest(guards = {"installer", "backups", "volumes", "problems", "replication"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallProductionTest {
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(text|yaml)\n(.*?)^ *```$");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(shell|yaml)\n(.*?)^ *```$");
     private static final String MARKER = "marker-7f3a91c2";
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String DB = """
