@@ -26,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every command that the README and the guide show, in their order and unchanged except for the port of the front door.
- * A block that starts with {@code ./slipway up} runs on while the later ones do, as in a terminal of its own, until the
- * next of its kind. {@code ./slipway test} runs tests itself, and {@link PipelineSystemTest} runs the demo.
+ * The command is {@code ./slipway} as in a checkout, or {@code slipway} as after an installation. A block that starts
+ * with {@code slipway up} runs on while the later ones do, as in a terminal of its own, until the next of its kind.
+ * {@code ./slipway test} runs tests itself, and {@link PipelineSystemTest} runs the demo.
  */
 @SystemTest(part = Part.SERVICES, defaultPorts = true)
 @Needs(Need.CURL)
@@ -35,7 +36,8 @@ class DocumentedCommandsSystemTest {
     private static final Path ROOT = Checkout.root();
     private static final Pattern BLOCK = Pattern.compile("^```sh\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern COMMENT = Pattern.compile(" {2,}# .*$", Pattern.MULTILINE);
-    private static final String UP = "./slipway up";
+    private static final Pattern NOT_RUN = Pattern.compile("(?m)^(\\./)?slipway (test|demo)\n");
+    private static final Pattern UP = Pattern.compile("(\\./)?slipway up\\b");
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     @TempDir
@@ -87,7 +89,7 @@ class DocumentedCommandsSystemTest {
         Matcher matcher = BLOCK.matcher(text);
         while (matcher.find()) {
             String block = COMMENT.matcher(matcher.group(1)).replaceAll("");
-            String rest = block.replace("./slipway test\n", "").replace("./slipway demo\n", "");
+            String rest = NOT_RUN.matcher(block).replaceAll("");
             if (!rest.isEmpty()) {
                 blocks.add(rest);
             }
@@ -96,7 +98,7 @@ class DocumentedCommandsSystemTest {
     }
 
     private static void run(String block) throws Exception {
-        if (block.startsWith(UP)) {
+        if (UP.matcher(block).lookingAt()) {
             endUp();
             startUp(block);
             return;
@@ -122,6 +124,7 @@ class DocumentedCommandsSystemTest {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("PATH", Slipway.LAUNCHER.getParent() + ":" + System.getenv("PATH"));
         builder.environment().put("SLIPWAY_HOME", home().toString());
         builder.environment().put("SLIPWAY_PORT", Integer.toString(port));
         builder.environment().put("SLIPWAY_URL", url);
