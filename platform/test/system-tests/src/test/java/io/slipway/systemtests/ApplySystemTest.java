@@ -10,6 +10,7 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
 import io.slipway.testing.UserCache;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTest
 @Needs({Need.SOPS, Need.ROOT})
 class ApplySystemTest {
+    private static final String PAGE = "docs/ci/apply.md";
+    private static final String PREVIEWS = "Previews";
     private static final String APPLY = "slipway apply team ";
     private static final String NOTHING = "0 created, 0 changed, 0 removed";
     private static final String TEAM = """
@@ -164,7 +167,8 @@ class ApplySystemTest {
     void thePageWorksAndItsExportRebuildsTheCluster() throws IOException {
         try (Slipway cluster = cluster("first")) {
             TypedCommands shell = shell(cluster);
-            TypedCommands.of(Checkout.path("docs/ci/apply.md")).forEach(shell::run);
+            String page = Files.readString(Checkout.path(PAGE));
+            TypedCommands.of(page.replace(Checkout.section(PAGE, PREVIEWS), "")).forEach(shell::run);
             shell.run("slipway auth token revoke $(slipway team show shop --json | grep -m1 -o '[0-9a-f]\\{32\\}')");
             assertThat(shell.run("slipway apply cluster")).contains("it gets a new token", "1 changed");
             shell.run("""
@@ -246,7 +250,7 @@ class ApplySystemTest {
     void previewsEndAndLeaveNothing() throws IOException {
         try (Slipway cluster = cluster("home")) {
             TypedCommands shell = shell(cluster.developer("bob", "/shop"));
-            TypedCommands.of(Checkout.path("docs/ci/previews.md")).forEach(shell::run);
+            TypedCommands.of(Checkout.section(PAGE, PREVIEWS)).forEach(shell::run);
             shell.run("slipway apply store --var env=prod; sed -i 's/max: 10/max: 1/' store/folder.yaml");
             assertThat(shell.run(2, "slipway apply store --var env=prod --preview"))
                     .contains("cannot become one");

@@ -152,7 +152,7 @@ class ReleaseSystemTest {
         assertThat(load.lost()).as("%s", load).isZero();
     }
 
-    /** Writes target/releases.md, the table of docs/ci/strategies.md. */
+    /** Writes target/releases.md, the source of the figures in docs/reference/delivery.md. */
     @Test
     @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void eachStrategyWithEachFault() throws IOException {
