@@ -35,7 +35,8 @@ class CaptureFaultsSystemTest {
     @Test
     void noCommitIsSkippedSilently() throws IOException {
         Commands.run("chmod", "755", location.toString());
-        List<String> guide = TypedCommands.of(Checkout.path("docs/data/change-capture.md"));
+        List<String> guide =
+                TypedCommands.of(Checkout.section("docs/data/kafka-connect.md", "Capture changes from PostgreSQL"));
         try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:4;mem:6144;disk:40000")) {
             shell = new TypedCommands(folder, Map.of("SLIPWAY_URL", cluster.url()));
             db = new Postgres(cluster, "postgresql");

@@ -29,7 +29,8 @@ class ChangeCaptureSystemTest {
 
     @Test
     void rowsReachTheChart() throws IOException {
-        List<String> blocks = TypedCommands.of(Checkout.path("docs/data/change-capture.md"));
+        List<String> blocks =
+                TypedCommands.of(Checkout.section("docs/data/kafka-connect.md", "Capture changes from PostgreSQL"));
         try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:4;mem:6144;disk:40000")) {
             TypedCommands shell = new TypedCommands(folder, Map.of("SLIPWAY_URL", cluster.url()));
             try {

@@ -42,8 +42,8 @@ class DataAlertsSystemTest {
 
     @Test
     void alertsFireAndEndOrSayWhyTheyCannot() throws IOException {
-        String[] page = Files.readString(Checkout.path("docs/data/timeseries-alerts.md"))
-                .split("```\\w*");
+        String section = Checkout.section("docs/data/timeseries-query.md", "Alert on your data");
+        String[] page = section.split("```\\w*");
         Files.writeString(
                 Files.createDirectories(folder.resolve("work")).resolve("sensors.yml"),
                 page[1].replaceAll("(interval|for): \\dm", "$1: 3s") + FAULTY);

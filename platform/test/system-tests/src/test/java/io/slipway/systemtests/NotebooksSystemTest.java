@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest(guards = {"spark", "spark-connect", "batch", "timeseries"})
 @Needs(Need.PYSPARK)
 class NotebooksSystemTest {
-    private static final Path GUIDE = Checkout.path("docs/data/notebooks.md");
+    private static final Path GUIDE = Checkout.path("docs/data/spark.md");
 
     private static final String MISTAKES = """
             import os

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTest(part = Part.SERVICES)
 @LongTest(guards = "timeseries")
 class PipelineTokenSystemTest {
-    private static final Path GUIDE = Checkout.path("docs/data/logins.md");
-
     @Test
     void aMessageReachesTheQuery(@TempDir Path folder) throws IOException {
+        String section = Checkout.section("docs/data/data-services.md", "Clusters without TLS");
+        String commands = section.split("```(shell)?")[1];
         try (Slipway cluster = Slipway.withTeam(folder.resolve("home"), "--resources", "cpus:4;mem:10240;disk:30000")) {
             TypedCommands ann = cluster.developer("ann", "/shop").shell(folder);
-            assertThat(ann.run(TypedCommands.of(GUIDE).get(1))).doesNotContain("cannot start");
+            assertThat(ann.run(commands)).doesNotContain("cannot start");
 
             ann.run("""
                     echo '{"name":"sent","timestamp":1767225600000,"value":815,"tags":{"a":"b"}}' |

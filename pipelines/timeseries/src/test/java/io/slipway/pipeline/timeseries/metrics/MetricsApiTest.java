@@ -57,7 +57,7 @@ class MetricsApiTest {
     @Test
     void everyReasonIsDocumentedAndCanBeIgnored() throws IOException {
         for (String file :
-                List.of("docs/data/timeseries-operation.md", "universe-packages/packages/T/timeseries/3/config.json")) {
+                List.of("docs/reference/timeseries.md", "universe-packages/packages/T/timeseries/3/config.json")) {
             assertThat(Files.readString(Checkout.path(file)))
                     .contains(new Losses().counts().keySet());
         }
@@ -65,7 +65,7 @@ class MetricsApiTest {
 
     @Test
     void everyMetricIsDocumented() throws IOException {
-        String page = Files.readString(Checkout.path("docs/data/timeseries-operation.md"));
+        String page = Files.readString(Checkout.path("docs/reference/timeseries.md"));
         assertThat(Stream.of(Metric.values()).map(Metric::exported)).allMatch(page::contains);
     }
 }

@@ -136,7 +136,7 @@ class DataAlertsTest {
     }
 
     private static String documentedRules() throws IOException {
-        return Files.readString(Checkout.path("docs/data/timeseries-alerts.md"))
+        return Checkout.section("docs/data/timeseries-query.md", "Alert on your data")
                 .split("```(yaml)?")[1]
                 .replaceAll("(interval|for): \\dm", "$1: 1s");
     }
