@@ -91,7 +91,8 @@ class SlipwayContainerSystemTest {
 
         assertThat(engine.docker("ps", "-aq") + engine.docker("volume", "ls", "-q"))
                 .isBlank();
-        String example = Files.readString(Checkout.path("docs/apps/testing.md")).split("```(java)?", -1)[1];
+        String page = Files.readString(Checkout.path("docs/reference/apps.md"));
+        String example = page.split("```java", -1)[1].split("```", -1)[0];
         String source = "platform/test/system-tests/src/test/java/"
                 + getClass().getName().replace('.', '/') + ".java";
         assertThat(Files.readString(Checkout.path(source))).containsIgnoringWhitespaces(example);
