@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * The bad nights of one installed cluster with TLS and logins, under load. Its log ends with the table of {@code
- * docs/cluster/failures.md}; the times in it are reported, not asserted. The last step compares what an observer got
+ * docs/reference/failures.md}; the times in it are reported, not asserted. The last step compares what an observer got
  * with what the alerts said.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})

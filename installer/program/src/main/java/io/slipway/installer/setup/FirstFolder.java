@@ -148,7 +148,7 @@ public record FirstFolder(
                     options:
                       service: {public: %s}
                       node: {every-agent: true}
-                      # One address for all clients, if the hosts share a network (docs/network/floating-address.md):
+                      # One address for all clients, if the hosts share a network (docs/network/edge.md):
                       # floating: {address: 10.0.0.200}
                       # Certificates for all hosts. This accepts the terms of Let's Encrypt:
                       # tls: {acme-directory: "https://acme-v02.api.letsencrypt.org/directory"}

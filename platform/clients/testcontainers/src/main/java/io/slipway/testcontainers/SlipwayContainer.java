@@ -26,7 +26,7 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
-/** A cluster of one node, without logins, in a container. See docs/apps/testing.md. */
+/** A cluster of one node, without logins, in a container. See docs/reference/apps.md. */
 public final class SlipwayContainer extends GenericContainer<SlipwayContainer> {
     private static final int PORT = 7070;
     private static final String START = "/opt/start-slipway";

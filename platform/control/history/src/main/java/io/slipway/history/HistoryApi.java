@@ -41,7 +41,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** {@code /slipway/v1/history}. See {@code docs/cluster/history.md}. Thread-safe. */
+/** {@code /slipway/v1/history}. See {@code docs/cluster/monitoring.md}. Thread-safe. */
 public final class HistoryApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/history";
     static final String FILES = PATH + "/files";

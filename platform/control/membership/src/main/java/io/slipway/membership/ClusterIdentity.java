@@ -48,6 +48,6 @@ public final class ClusterIdentity {
                 ? "this master does not have the state of the cluster yet; try again."
                 : "the agent belongs to cluster " + known + ", but this master has the state of another one, " + own
                         + ". Restore the masters from a backup ('slipway install restore FILE'), or start anew on"
-                        + " purpose: docs/cluster/restore.md";
+                        + " purpose: docs/reference/backups.md";
     }
 }

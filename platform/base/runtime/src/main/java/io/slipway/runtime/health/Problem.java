@@ -9,7 +9,7 @@ import java.util.Optional;
  * Something that needs a person. Components report it with their {@link UnitHealth} for as long as it lasts.
  *
  * @param id the same for as long as it lasts: {@code kind:subject}, or {@code kind:subject:part}
- * @param kind such as {@code disk-full}; {@code docs/cluster/problems.md} lists all
+ * @param kind such as {@code disk-full}; {@code docs/reference/problems.md} lists all
  * @param subject the app, job, node or other thing that has it
  * @param path of the workload, which decides its team and who sees it; empty for a problem of the cluster
  * @param cause one sentence; it may change while the problem lasts

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Publishes what others need to verify the tokens of tasks; see {@code docs/apps/identity.md}. */
+/** Publishes what others need to verify the tokens of tasks; see {@code docs/apps/secrets.md}. */
 record IdentityApi(Directory directory, Tokens tokens) {
 
     private static final String PATH = IdentityKeys.PATH;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Trusts, and the exchange of ID tokens by them; see {@code docs/ci/other-systems.md}. */
+/** Trusts, and the exchange of ID tokens by them; see {@code docs/ci/deploy.md}. */
 record TrustsApi(Callers callers, Directory directory, TokenExchange exchange, Audit audit) {
 
     private static final String PATH = "/acs/api/v1/trusts";

@@ -34,7 +34,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** {@code /slipway/v1/capacity}; see {@code docs/cluster/capacity.md}. Thread-safe; nothing is worked out on a loop. */
+/** {@code /slipway/v1/capacity}; see {@code docs/cluster/quota.md}. Thread-safe; nothing is worked out on a loop. */
 public final class CapacityApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/capacity";
 

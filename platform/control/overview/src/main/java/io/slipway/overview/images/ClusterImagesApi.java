@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code /slipway/v1/images}; see {@code docs/ci/registry.md}. Thread-safe; nothing is worked out on a loop. */
+/** {@code /slipway/v1/images}; see {@code docs/ci/images.md}. Thread-safe; nothing is worked out on a loop. */
 public final class ClusterImagesApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/images";
 
