@@ -19,7 +19,8 @@ class HelpTopicsTest {
     @BeforeEach
     void write() throws IOException {
         Files.writeString(
-                folder.resolve("names"), "reference/apps reference/apps\napps/probes checks\nhealth-checks checks\n");
+                folder.resolve("names"),
+                "reference/apps reference/apps\nreference/codes checks\nhealth-checks checks\n");
         Files.writeString(folder.resolve("checks.txt"), "A readiness\ncheck.\n");
         Files.createDirectory(folder.resolve("reference"));
         Files.writeString(folder.resolve("reference/apps.txt"), "Readiness check, readiness check.\n");
@@ -30,7 +31,7 @@ class HelpTopicsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"health-checks", "Health check", "apps/probes", "docs/apps/probes.md#timing"})
+    @ValueSource(strings = {"health-checks", "Health check", "reference/codes", "docs/reference/codes.md#errors"})
     void aTopicIsFoundAsPeopleAndMessagesWriteIt(String topic) {
         assertThat(help(topic)).isEqualTo(new CommandRun(0, "A readiness\ncheck.\n", ""));
     }

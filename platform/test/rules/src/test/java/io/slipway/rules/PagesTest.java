@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class PagesTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(?:#([^)]+))?\\)");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/])docs/[a-z/-]+\\.md");
+    private static final Pattern KIND = Pattern.compile("Problem\\.(?:warning|critical)\\(\\s*\"([a-z-]+)\"");
 
     @Test
     void linksLeadToFilesAndHeadingsThatExist() throws IOException {
@@ -53,6 +54,18 @@ class PagesTest {
                             .as("named in %s", source)
                             .exists());
         }
+    }
+
+    /** The web UI and {@code slipway help} find a kind by its heading. */
+    @Test
+    void theKindsOfProblemsAreExplained() throws IOException {
+        List<String> kinds = new ArrayList<>();
+        for (Path source : SourceTree.files(".java")) {
+            if (source.toString().contains("/src/main/")) {
+                KIND.matcher(Files.readString(source)).results().forEach(kind -> kinds.add(kind.group(1)));
+            }
+        }
+        assertThat(kinds).hasSizeGreaterThan(30).isSubsetOf(anchors(Checkout.path("docs/reference/problems.md")));
     }
 
     private static List<MatchResult> links(Path page) throws IOException {

@@ -176,7 +176,7 @@ final class Slipway implements AutoCloseable {
     }
 
     /** They register in the background. Until then the master knows none of their tasks, and drops a kill. */
-    private void awaitAgents() {
+    void awaitAgents() {
         Await.until(agents + " agents to register", () -> {
             HttpResponse<String> answer = get("/mesos/slaves");
             return answer.statusCode() == 200

@@ -30,14 +30,4 @@ class CodesPageTest {
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(codes).map(Code::text).toList()));
     }
-
-    /** The web UI and {@code slipway help} find a kind by its heading. */
-    @Test
-    void everyKindOfProblemIsExplained() throws IOException {
-        assertThat(Files.readAllLines(Checkout.path("docs/reference/problems.md")))
-                .filteredOn(line -> line.startsWith("### "))
-                .containsExactlyInAnyOrderElementsOf(Stream.of(ProblemCode.values())
-                        .map(code -> "### " + code.text())
-                        .toList());
-    }
 }
