@@ -76,9 +76,10 @@ class TeamsSystemTest {
             assertThat(send(ann, 403, "PUT /v2/apps/shop/more", DB)).contains("would take 35 MiB");
             send(ann, 201, "PUT /v2/apps/shop/db", DB);
             awaitStart(2);
+            String chart = "/slipway/v1/history/services/shop/db";
+            Slipway.await("a sample", SOON, () -> ann.json(chart).path("series").isEmpty() ? null : true);
             removeDatabase();
             String logs = "/slipway/v1/logs?group=/shop";
-            String chart = "/slipway/v1/history/services/shop/db";
             assertThat(ann.get(logs).body()).contains("start 1", "start 2");
             assertThat(ann.json(chart).path("series")).isNotEmpty();
 
