@@ -12,7 +12,7 @@ public enum Key {
             "",
             "a free IPv4 address in the masters' network",
             "none",
-            "A [floating address](../network/floating-address.md#the-masters) for users of the front door."),
+            "A [floating address](network.md#a-floating-address-for-the-masters) for users of the front door."),
     AGENTS("agents", "agent_list", "hosts", "none", "The hosts that run tasks. A master can also be an agent."),
     PUBLIC_AGENTS(
             "public-agents",

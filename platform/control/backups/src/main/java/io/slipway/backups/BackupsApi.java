@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The API of scheduled backups, on the leader; {@code docs/cluster/backups.md} lists its routes. Thread-safe. */
+/** The API of scheduled backups, on the leader. Thread-safe. */
 public final class BackupsApi implements HttpHandler {
     private static final String PATH = "/system/v1/backups";
 

@@ -28,7 +28,8 @@ final class NetworkShare extends ApiCommand {
             required = true,
             split = ",",
             paramLabel = "TEAM",
-            description = "A team, a package such as jenkins, ALL for all tasks, or OUTSIDE for everybody.")
+            description = "A team, its previews as TEAM:previews, a package such as jenkins, ALL for all tasks,"
+                    + " or OUTSIDE for everybody.")
     private List<String> with = new ArrayList<>();
 
     @Option(

@@ -25,6 +25,6 @@ public final class PolicyCommand {
     static final String POWERS = "One of root, user=NAME, privileged, capability=NAME, host-path=PATH,"
             + " host-path-ro=PATH, volume=NAME, device=PATH, host-namespace=KIND, network=NAME, seccomp=PROFILE,"
             + " parameter=KEY, registry=PREFIX, unlimited=cpus|mem, priority=NUMBER, no-priority,"
-            + " protected=PERCENT, process,"
+            + " protected=PERCENT, process, build-images, preview-secret=NAME, preview-powers,"
             + " cluster-origin and unconfined. Without a value it means all values.";
 }

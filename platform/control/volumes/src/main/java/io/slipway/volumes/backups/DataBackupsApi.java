@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
-/** {@code /system/v1/backups/data}; {@code docs/cluster/backups.md} lists its routes. Thread-safe. */
+/** {@code /system/v1/backups/data}. Thread-safe. */
 public final class DataBackupsApi implements HttpHandler {
     private static final String PATH = "/system/v1/backups/data";
     private static final Parameter APP = Parameter.text("app", "The app of the volume; in a list also a group.");
