@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real 0.2.0 with a pipeline under load is upgraded, rolled back, upgraded for good, and its points are converted.
+ * A real earlier release with a pipeline under load is upgraded, rolled back, and upgraded for good, and then gets
+ * today's storage. Every acknowledged point is there once at each stage.
  */
 @Needs({Need.HISTORY, Need.LOOPBACK_ADDRESSES})
 @SystemTest(part = Part.SERVICES)
@@ -37,8 +38,18 @@ class PipelineUpgradeSystemTest {
 
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES) // the first run builds the previous release
-    void everyAcknowledgedPointIsThereOnceAtEachStage() {
-        Path previous = PreviousRelease.V0_2.unpacked().resolve("bin/slipway");
+    void fromTheLastRelease() {
+        upgradeFrom(PreviousRelease.LAST);
+    }
+
+    @Test
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    void fromAReleaseThatStoresRows() {
+        upgradeFrom(PreviousRelease.V0_2);
+    }
+
+    private void upgradeFrom(PreviousRelease release) {
+        Path previous = release.unpacked().resolve("bin/slipway");
         try (var started = new MasterFleet(
                 folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"), "cpus:8;mem:10240;disk:30000")) {
             fleet = started;
@@ -51,9 +62,9 @@ class PipelineUpgradeSystemTest {
                 load.verify("before the upgrade");
                 // In this order, writers of each release meet the schema program of the other.
                 moveTo(Slipway.LAUNCHER, "after the upgrade", load, "query", "sink", "schema");
-                assertThat(versions()).doesNotContain("0.2.0");
+                assertThat(versions()).doesNotContain(release.version());
                 moveTo(previous, "after the rollback", load, "query", "sink", "schema");
-                assertThat(versions()).containsOnly("0.2.0");
+                assertThat(versions()).containsOnly(release.version());
                 moveTo(Slipway.LAUNCHER, "after the second upgrade", load);
 
                 Slipway.await(
@@ -61,7 +72,7 @@ class PipelineUpgradeSystemTest {
                         LONG,
                         () -> fleet.cli("master", "finalize").exitCode() == 0 ? true : null);
                 runWhileReading(load, "package", "update", "timeseries", "--wait");
-                assertThat(versions()).doesNotContain("0.2.0");
+                assertThat(versions()).doesNotContain(release.version());
                 runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "convert", "--wait");
                 assertThat(ask("schema", "/storage").path("format").asText()).isEqualTo("chunks");
                 runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "share-log", "--wait");
