@@ -35,7 +35,8 @@ function hit({ address, page, heading, text, lower }, words) {
 
 async function search() {
   const sections = await (loaded ??= load()).catch(() => { loaded = undefined; });
-  const words = field.value.toLowerCase().split(/\s+/).filter(Boolean);
+  // The manual has no contractions.
+  const words = field.value.toLowerCase().replace(/\w+n['’]t\b/g, 'not').split(/\s+/).filter(Boolean);
   results.hidden = words.length === 0;
   article.hidden = !results.hidden;
   if (results.hidden) return;

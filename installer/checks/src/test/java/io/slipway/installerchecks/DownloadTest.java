@@ -158,7 +158,9 @@ class DownloadTest {
                 + " SLIPWAY_RESOURCES='cpus:4;mem:10240;disk:30000;" + Ports.forTasks()
                 + "'; 'my tools/bin/slipway' demo";
         try {
-            assertThat(shell(demo).orFail()).contains("/service/timeseries/query");
+            assertThat(shell(demo).orFail())
+                    .containsPattern("Rows stored +1,000")
+                    .contains("Chart:");
         } finally {
             shell(demo + " --stop --yes").orFail();
         }

@@ -79,7 +79,7 @@ public final class LocalCluster implements Node {
     private final List<AgentConfig> agents;
     private final Optional<String> password;
     private final Scheduler scheduler;
-    private final List<String> isolation;
+    private final List<String> cautions;
     private final Optional<InetSocketAddress> dns;
     private Consumer<String> notices = LOG::warn;
 
@@ -89,10 +89,10 @@ public final class LocalCluster implements Node {
             List<AgentConfig> agents,
             Optional<String> password,
             Scheduler scheduler,
-            List<String> isolation,
+            List<String> cautions,
             Optional<InetSocketAddress> dns) {
         this.dns = dns;
-        this.isolation = isolation;
+        this.cautions = cautions;
         this.password = password;
         this.scheduler = scheduler;
         this.process = process;
@@ -165,7 +165,7 @@ public final class LocalCluster implements Node {
                 configs,
                 password,
                 controlPlane.scheduler(),
-                settings.auth() ? isolation(controlPlane) : List.of(),
+                settings.auth() ? isolation(controlPlane) : loginsLeftOff(controlPlane.auth()),
                 dns);
     }
 
@@ -176,6 +176,15 @@ public final class LocalCluster implements Node {
         controlPlane.network().vips().alsoCount(() -> access.usage(gateway.counts()));
         process.closers().onClose("gateway", () -> gateway.close(stopTasks));
         return gateway;
+    }
+
+    /** Nothing stores the option, so it is easily forgotten, above all after a restore. */
+    private static List<String> loginsLeftOff(Auth auth) {
+        return auth.users().accounts().users().isEmpty()
+                ? List.of()
+                : List.of(
+                        "  WARNING   this home has users, but their logins are off: anybody can read all secrets.",
+                        "            Unless you want that, stop this command and repeat it with --auth");
     }
 
     /** What users with a login could expect, and do not get. */
@@ -270,11 +279,11 @@ public final class LocalCluster implements Node {
         if (settings.auth()) {
             lines.add("");
             lines.addAll(howToLogIn());
-            lines.addAll(isolation);
         } else {
             lines.add("  warning   no login: every user of this machine and every container can control the cluster,");
             lines.add("            and run programs as you. `slipway up --auth` requires one");
         }
+        lines.addAll(cautions);
         lines.add("");
         lines.add(String.format(
                 java.util.Locale.ROOT,

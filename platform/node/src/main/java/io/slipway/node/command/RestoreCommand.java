@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  slipway restore slipway.backup --config /etc/slipway/master.conf",
             "  slipway restore slipway.backup --home /tmp/try     then run: slipway up --home /tmp/try",
+            "                                                     with the earlier options, such as --auth",
             "",
             "Exit codes: 0 done, 1 failed (nothing was changed), 2 wrong options or configuration."
         })
@@ -187,6 +188,10 @@ final class RestoreCommand implements Callable<Integer> {
             if (config.isPresent() && ownership.user().isEmpty() && "root".equals(System.getProperty("user.name"))) {
                 out.println("Its files belong to root. If the service runs as another user, change the owner before you"
                         + " start it: chown -R USER: " + folder);
+            }
+            if (config.isEmpty()) {
+                out.println("A backup lacks the options of 'slipway up'. Repeat those of the lost cluster, above all"
+                        + " --auth: without it, nobody has to log in.");
             }
             if (members.isReplicated()) {
                 out.println("Once it has agents, it fences the earlier masters of the cluster '" + members.cluster()
