@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** Three installed hosts with closed teams, and floating addresses for edge and the masters. Clients know only those. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.CURL, Need.OPENSSL})
 @LongTest(guards = {"installer", "edge"})
-@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", alone = true)
 class InstallFloatingTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String HOST = "www.example.com";

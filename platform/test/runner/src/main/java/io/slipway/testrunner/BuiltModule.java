@@ -138,6 +138,9 @@ record BuiltModule(Path root, String name) {
         if (system.failover()) {
             traits.add(Trait.FAILOVER);
         }
+        if (system.alone()) {
+            traits.add(Trait.ALONE);
+        }
         return new TestClass(
                 name,
                 type.getName(),

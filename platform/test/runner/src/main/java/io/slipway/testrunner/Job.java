@@ -68,7 +68,8 @@ record Job(List<Entry> entries) {
         if (entries.stream().anyMatch(entry -> entry.test().has(TestClass.Trait.FAILOVER))) {
             needs.add(Scarce.MASTERS);
         }
-        if (part() == Part.SERVICES && hasLongTests() && seconds() >= HEAVY_SECONDS) {
+        boolean alone = entries.stream().anyMatch(entry -> entry.test().has(TestClass.Trait.ALONE));
+        if (hasLongTests() && (alone || (part() == Part.SERVICES && seconds() >= HEAVY_SECONDS))) {
             needs.add(Scarce.PROCESSORS);
         }
         return needs;

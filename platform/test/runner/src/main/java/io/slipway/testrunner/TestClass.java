@@ -28,7 +28,8 @@ record TestClass(
     enum Trait {
         JOURNEY,
         DEFAULT_PORTS,
-        FAILOVER
+        FAILOVER,
+        ALONE
     }
 
     TestClass {

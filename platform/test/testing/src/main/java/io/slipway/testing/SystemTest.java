@@ -30,4 +30,7 @@ public @interface SystemTest {
      * of them leave too little processor time for agents to meet their limits.
      */
     boolean failover() default false;
+
+    /** Whether it counts every request that times out. On a small machine, nothing runs beside such a long test. */
+    boolean alone() default false;
 }
