@@ -76,13 +76,13 @@ final class ClusterLife {
      */
     void outlivesSettingsThatNoDaemonCanUse() {
         String second = site.host("a2").root("systemctl show -P MainPID slipway-agent");
-        Commands.Outcome planned = withSettings("agent-settings: {host: 192.0.2.77}", "plan");
+        Commands.Outcome planned = withAgentSetting("host: 192.0.2.77", "plan");
         assertThat(planned.exitCode()).as(planned.said()).isEqualTo(2);
         assertThat(planned.said()).contains("'192.0.2.77' is not an address of this machine");
 
         site.host("a1")
                 .root("mkdir " + SLOW + " && printf '[Service]\\nExecStartPre=sleep 38\\n' >" + SLOW + "/slow.conf");
-        Commands.Outcome deployed = withSettings("agent-settings: {port: 22}", "deploy");
+        Commands.Outcome deployed = withAgentSetting("port: 22", "deploy");
         site.host("a1").root("rm -r " + SLOW + " && systemctl daemon-reload");
 
         assertThat(deployed.exitCode()).as(deployed.said()).isEqualTo(1);
@@ -96,11 +96,11 @@ final class ClusterLife {
         app.isUntouched();
     }
 
-    private Commands.Outcome withSettings(String line, String phase) {
+    private Commands.Outcome withAgentSetting(String line, String phase) {
         Path file = installer.folder().resolve("cluster.yaml");
         try {
             String right = Files.readString(file);
-            Files.writeString(file, right + line + "\n");
+            Files.writeString(file, right.replace("\nagent-settings:\n", "\nagent-settings:\n  " + line + "\n"));
             Commands.Outcome outcome = installer.run(phase);
             Files.writeString(file, right);
             return outcome;
@@ -179,7 +179,7 @@ final class ClusterLife {
     void beforeRollback() {
         TestHost first = site.host("a1");
         String later = site.host("m1").root("readlink /opt/slipway/current");
-        Commands.Outcome refused = withSettings("agent-settings: {host: 192.0.2.77}", "rollback");
+        Commands.Outcome refused = withAgentSetting("host: 192.0.2.77", "rollback");
         assertThat(refused.said()).contains("no daemon was changed");
         assertThat(installer.run("plan").orFail())
                 .as("a refused rollback changes nothing")
