@@ -74,12 +74,15 @@ class FiveMembersTest {
         assertThatThrownBy(doubtful::join)
                 .hasCauseInstanceOf(NotLeadingException.class)
                 .hasMessageContaining("lost contact with the majority, 3 of 5 members");
+        // Each pre-vote of the former leader restarts the other's time-out, which can so name it for any time.
+        cluster.cut(leader, left);
         cluster.await(() -> cluster.get(leader).log().leader().isEmpty()
                 && cluster.get(left).log().leader().isEmpty());
         assertThat(cluster.get(left).log().leaderStatus())
                 .contains(
                         "no member leads", "3 of the 5 members", "'" + lost.get(0) + "' at 127.0.0.1:", "Start those");
 
+        cluster.heal();
         cluster.start(lost.get(0));
         String next = cluster.awaitLeader();
         cluster.append(next, "again");
