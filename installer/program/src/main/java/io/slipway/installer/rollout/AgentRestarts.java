@@ -68,11 +68,7 @@ final class AgentRestarts {
                 missingAfterWait(plan.keySet(), List.of(agent)); // it runs with its previous configuration
             }
             tellMasters(plan.keySet(), agent, Nodes::endRestart);
-            if (work.hasFailed(agent) && restart.isReconfigured(agent)) {
-                throw new RolloutException("agent " + agent.address()
-                        + " does not start with its new configuration, so the remaining agents keep theirs: "
-                        + work.failures().get(agent.spec()) + ", then run the command again.");
-            }
+            // A change of the release can change the configuration too, which then need not be the cause.
             if (work.hasFailed(agent) && setting.stopAtFirst()) {
                 throw new RolloutException(
                         "agent " + agent.address() + " failed, so the remaining agents were not changed: "
@@ -80,6 +76,11 @@ final class AgentRestarts {
                                 + "\n"
                                 + "Fix the cause and run the command again, or go back with 'slipway install"
                                 + " rollback'.");
+            }
+            if (work.hasFailed(agent) && restart.isReconfigured(agent)) {
+                throw new RolloutException("agent " + agent.address()
+                        + " does not start with its new configuration, so the remaining agents keep theirs: "
+                        + work.failures().get(agent.spec()) + ", then run the command again.");
             }
         }
         registered(plan.keySet(), others);
