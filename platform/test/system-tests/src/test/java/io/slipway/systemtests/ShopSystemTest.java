@@ -176,7 +176,7 @@ class ShopSystemTest {
     }
 
     private void rollingAndBack() throws IOException {
-        release("errors", 0);
+        assertThat(release("errors", 1)).contains("answers worse than before", "nothing was rolled back");
         assertThat(answers()).containsOnly("500 errors");
         cluster.cli("app", "rollback", "/shop/api");
         assertThat(answers()).containsOnly("200 third");
