@@ -60,6 +60,25 @@ class PackageTest {
     }
 
     @Test
+    void warnsOfAnyPackageThatTakesATokenAndHasNone() {
+        String config = "{\"package\":{\"config\":{\"properties\":{\"service\":{\"properties\":{\"%s\":{}}}}}}}";
+        door.on("POST /package/install", 200, "{\"appId\":\"/edge\"}")
+                .on("POST /package/describe", 200, config.formatted("account-token"))
+                .on("GET /v2/apps/edge", 200, "{\"app\":{\"id\":\"/edge\"}}")
+                .on("GET /system/v1/about", 200, "{\"features\":{\"auth\":true,\"tls\":false}}");
+        CommandRun run = CommandRun.of(door, "package", "install", "edge");
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.err()).contains("edge gets no token", "service.account-token");
+
+        door.on("POST /package/describe", 200, config.formatted("name"));
+        assertThat(CommandRun.of(door, "package", "install", "edge").err()).isEmpty();
+
+        door.on("POST /package/describe", 200, config.formatted("account-token"))
+                .on("GET /v2/apps/edge", 200, "{\"app\":{\"id\":\"/edge\",\"env\":{\"SLIPWAY_ACCOUNT_TOKEN\":{}}}}");
+        assertThat(CommandRun.of(door, "package", "install", "edge").err()).isEmpty();
+    }
+
+    @Test
     void reinstallsAPackageAfterItsRemoval() {
         String removed = "{\"id\":\"d\",\"affectedApps\":[\"/kafka/broker\"]}";
         AtomicInteger looks = new AtomicInteger();

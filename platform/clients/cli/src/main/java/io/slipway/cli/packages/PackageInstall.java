@@ -4,6 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
+import io.slipway.client.ClientException;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.InstalledApps;
@@ -122,9 +123,8 @@ final class PackageInstall extends ApiCommand {
         if (paths.isEmpty()) {
             return options;
         }
-        String usual = PackageErrors.explained(
-                        client(), name, () -> client().packages().describe(name, version))
-                .at("config", "properties", "service", "properties", "name", "default")
+        String usual = PackageErrors.explained(client(), name, () -> serviceOption("name"))
+                .get("default")
                 .text("")
                 .replaceFirst("^/", "");
         if (usual.isEmpty() || paths.stream().anyMatch(path -> ("/" + usual + "/").startsWith(path + "/"))) {
@@ -156,17 +156,38 @@ final class PackageInstall extends ApiCommand {
     }
 
     private void warnWithoutTokens(List<String> apps) {
-        boolean needsToken = apps.stream()
+        List<App> without = apps.stream()
                 .flatMap(app -> client().apps().find(app).stream())
-                .anyMatch(app -> app.labels().containsKey("SLIPWAY_SERVICE_PLANS")
-                        && app.json().at("env", "SLIPWAY_TOKEN").isMissing()
-                        && app.json().at("env", "SLIPWAY_ACCOUNT_TOKEN").isMissing());
-        if (needsToken && client().hasFeature("auth") && !client().hasFeature("tls")) {
+                .filter(app -> app.json().at("env", "SLIPWAY_TOKEN").isMissing()
+                        && app.json().at("env", "SLIPWAY_ACCOUNT_TOKEN").isMissing())
+                .toList();
+        if (without.stream().anyMatch(app -> app.labels().containsKey("SLIPWAY_SERVICE_PLANS")) && givesNoTokens()) {
             String warning = name + " cannot start on this cluster. Its nodes find each other through the API, and with"
                     + " logins tasks only get a token for that with TLS. Set tls-folder on all nodes, or use a cluster"
                     + " without logins. If the package has the option service.account-token, that is enough.";
             terminal().note("slipway: warning: " + warning);
+        } else if (!apps.isEmpty() && without.size() == apps.size() && lacksAccountToken()) {
+            String warning = name + " gets no token for the API, because this cluster has logins but no TLS. Whatever"
+                    + " needs the API fails until you set service.account-token; see 'slipway help users'.";
+            context().warn(warning);
         }
+    }
+
+    private boolean givesNoTokens() {
+        return client().hasFeature("auth") && !client().hasFeature("tls");
+    }
+
+    /** The package is installed by now, so a question that is only asked for a warning must not fail the command. */
+    private boolean lacksAccountToken() {
+        try {
+            return givesNoTokens() && !serviceOption("account-token").isMissing();
+        } catch (ClientException e) {
+            return false;
+        }
+    }
+
+    private Json serviceOption(String option) {
+        return client().packages().describe(name, version).at("config", "properties", "service", "properties", option);
     }
 
     /** The package stays installed, because an agent with that Java may join later. */
