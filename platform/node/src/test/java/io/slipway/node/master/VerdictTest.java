@@ -40,6 +40,14 @@ class VerdictTest {
         return verdict.allows();
     }
 
+    @Test
+    void anAccountWithoutRolesLearnsHowToGetOne() {
+        HttpRequest request = HttpRequest.get("/v2/apps");
+
+        assertThat(verdict(STRANGER, Need.VIEW, request).why()).contains("has no role", "slipway auth user grant");
+        assertThat(verdict(VIEWER, Need.OPERATE, request).why()).doesNotContain("has no role");
+    }
+
     /** The needs that do not depend on what the request is about. */
     private static Set<Need> allowed(Identity who) {
         return EnumSet.of(

@@ -75,7 +75,12 @@ public record Verdict(int status, String why) {
     }
 
     private static Verdict needs(boolean has, Identity who, Need need) {
-        return has ? YES : no(who.name() + " may not do this: it is for " + need.who());
+        if (has) {
+            return YES;
+        }
+        boolean withoutRole = who.hasAccount() && !who.preview() && who.grants().isEmpty();
+        return no(who.name() + " may not do this: it is for " + need.who()
+                + (withoutRole ? ". This account has no role; an admin gives one with 'slipway auth user grant'" : ""));
     }
 
     private static Verdict files(Identity who, PathId app) {
