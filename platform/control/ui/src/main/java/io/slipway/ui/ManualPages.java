@@ -11,6 +11,7 @@ import io.slipway.http.paths.Route;
 import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,8 +29,12 @@ public final class ManualPages implements HttpHandler {
     /** No name that fits can lead out of the folder. */
     private static final Pattern FILE = Pattern.compile("/docs/((?:[a-z0-9-]+/)?[a-z0-9-]+)(?:\\.([a-z]+))?");
 
+    private static final String HTML = "text/html; charset=utf-8";
+    private static final String NO_PAGE = "<!doctype html><html lang=en><title>No such page</title>"
+            + "<p>The manual of this version has no such page. <a href=/docs/>Its contents</a> list all pages.";
+
     private static final Map<String, String> TYPES = Map.of(
-            "html", "text/html; charset=utf-8",
+            "html", HTML,
             "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml",
@@ -69,20 +74,26 @@ public final class ManualPages implements HttpHandler {
                 return served(file, type);
             }
         }
+        if (request.headers().first("Accept").orElse("").contains("text/html")) {
+            return new HttpResponse.Full(404, headers(HTML), NO_PAGE.getBytes(StandardCharsets.UTF_8));
+        }
         return HttpResponse.message(404, "the manual of this version has no such page; /docs/ lists all pages");
     }
 
     private static HttpResponse served(Path file, String type) {
-        Headers headers = Headers.of(
+        try {
+            return new HttpResponse.Full(200, headers(type), Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Headers headers(String type) {
+        return Headers.of(
                 "Content-Type", type,
                 "Content-Security-Policy", POLICY,
                 "Cache-Control", "private, max-age=300",
                 "Referrer-Policy", "same-origin",
                 "X-Content-Type-Options", "nosniff");
-        try {
-            return new HttpResponse.Full(200, headers, Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

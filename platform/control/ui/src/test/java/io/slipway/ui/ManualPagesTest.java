@@ -2,6 +2,7 @@ package io.slipway.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import java.io.IOException;
@@ -46,6 +47,16 @@ class ManualPagesTest {
     @CsvSource({"/docs,index", "/docs/,index", "/docs/apps/jobs.md,apps/jobs", "/docs/apps/jobs,apps/jobs"})
     void theNameInAMessageLeadsToThePage(String path, String page) {
         assertThat(ask(HttpRequest.get(path)).headers().first("Location")).contains("/docs/" + page + ".html");
+    }
+
+    @Test
+    void aBrowserIsLedFromAnUnknownPageToTheContents() {
+        HttpResponse.Full page =
+                ask(HttpRequest.of("GET", "/docs/none.html", Headers.of("Accept", "text/html,*/*"), new byte[0]));
+
+        assertThat(page.status()).isEqualTo(404);
+        assertThat(page.headers().first("Content-Type")).contains("text/html; charset=utf-8");
+        assertThat(page.text()).contains("<a href=/docs/>");
     }
 
     @ParameterizedTest
