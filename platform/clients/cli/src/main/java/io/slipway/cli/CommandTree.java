@@ -213,7 +213,11 @@ public final class CommandTree {
                     .getCommandSpec()
                     .removeSubcommand(VOLUME);
         }
-        return line.execute(literal(args));
+        int code = line.execute(literal(args));
+        if (asksForPage(given, noun)) {
+            HelpTopics.ofProcess(context).mention(given[1]);
+        }
+        return code;
     }
 
     private static boolean asksForPage(String[] given, String word) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code slipway help TOPIC}: shows a page of the manual.
@@ -36,7 +37,7 @@ record HelpTopics(Context context, Path folder) {
         try {
             Map<String, String> names = names();
             String plain = word.replace(' ', '-');
-            String name = names.getOrDefault(plain, names.get(plain + "s"));
+            String name = find(plain, names);
             if (name == null) {
                 return failed(CommandException.usage(unknown(topic, word, names)));
             }
@@ -44,6 +45,18 @@ record HelpTopics(Context context, Path folder) {
             return 0;
         } catch (IOException | UncheckedIOException e) {
             return failed(new CommandException("cannot read the manual in " + folder + "; install Slipway again"));
+        }
+    }
+
+    /** Names the page that the word would show if it were no command. */
+    void mention(String word) {
+        try {
+            String name = find(word, names());
+            if (name != null && !name.equals(word)) {
+                context.terminal().note("The manual has a page on this: slipway help " + name);
+            }
+        } catch (IOException e) {
+            // The help of a command does not depend on the manual.
         }
     }
 
@@ -55,6 +68,10 @@ record HelpTopics(Context context, Path folder) {
                 failure,
                 String.valueOf(failure.getMessage()),
                 false);
+    }
+
+    private static @Nullable String find(String word, Map<String, String> names) {
+        return names.getOrDefault(word, names.get(word + "s"));
     }
 
     private Map<String, String> names() throws IOException {

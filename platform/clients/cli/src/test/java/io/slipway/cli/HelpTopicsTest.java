@@ -46,6 +46,19 @@ class HelpTopicsTest {
     }
 
     @Test
+    void theHelpOfACommandNamesThePageThatItHides() {
+        assertThat(mention("health-check").err()).contains("slipway help checks");
+        assertThat(mention("version")).isEqualTo(new CommandRun(0, "", ""));
+    }
+
+    private CommandRun mention(String word) {
+        return CommandRun.of(Map.of(), "", context -> {
+            new HelpTopics(context, folder).mention(word);
+            return 0;
+        });
+    }
+
+    @Test
     void aMissingManualIsReported() throws IOException {
         Files.delete(folder.resolve("names"));
 
