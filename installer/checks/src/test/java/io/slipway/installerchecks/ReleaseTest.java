@@ -65,6 +65,19 @@ class ReleaseTest {
         namesAllThatIsInIt(release, release.unpack(folder));
     }
 
+    /** The installer has a list of what belongs to a release, because it must not publish a stray key. */
+    @Test
+    void theInstallerLetsAllUsersOfAHostReadAllContents(@TempDir Path folder) throws IOException {
+        Path steps = Checkout.path("installer/program/src/main/resources/io/slipway/installer/steps/steps.sh");
+        String open = "cd \"$1\"; touch stray.key; chmod -R go= .; eval \"$(sed -n '/^open_release()/,/^}/p' \"$2\")\";"
+                + " open_release .; find . -mindepth 1 -name cds -prune -o ! -perm -o=r -prune -print";
+
+        String closed =
+                Commands.run("sh", "-ec", open, "sh", release.unpack(folder).toString(), steps.toString());
+
+        assertThat(closed.lines()).containsExactly("./stray.key");
+    }
+
     @Test
     void runsWhereverItIsUnpacked(@TempDir Path folder) throws IOException {
         runsAnApp(release.unpack(folder.resolve("some where/else")), folder.resolve("home"));

@@ -99,7 +99,7 @@ look_release() { # FOLDER
 # the packed folder, such as a key, keeps its mode.
 open_release() { # FOLDER
   for name in bin lib jre repository universe packages sample ci-sample delivery schemas commit release \
-    format-level LICENSE; do
+    format-level manual docs completion README.md CHANGELOG.md LICENSE; do
     [ ! -e "$1/$name" ] || [ -h "$1/$name" ] || chmod -R u+rwX,go=rX "$1/$name" || return 1
   done
 }
