@@ -60,6 +60,8 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
             List<Definition> wanted = schema.stream()
                     .filter(each -> keyspaces.contains(each.keyspace()))
                     .toList();
+            // A node that has just restarted may not know yet what was dropped or created at another.
+            database.awaitSchema();
             List<Definition> existing = database.keyspaces().stream()
                     .filter(keyspaces::contains)
                     .flatMap(keyspace -> database.schema(keyspace).stream())

@@ -210,6 +210,18 @@ class BackupTest {
     }
 
     @Test
+    void aKeyspaceThatWasJustDroppedAtAnotherNodeIsCreatedAgain() throws Exception {
+        for (FakeDatabase node : nodes) {
+            backup(node, "monday");
+        }
+        List<Definition> schema = List.copyOf(old.schema);
+        old.dropping.addAll(schema);
+
+        assertThat(prepare(nodes.get(0), "cassandra", Map.of("name", "monday"))).startsWith("ready");
+        assertThat(old.schema).containsExactlyElementsOf(schema);
+    }
+
+    @Test
     void sameNodesTakeTheirOwnFiles() throws Exception {
         for (FakeDatabase node : nodes) {
             backup(node, "monday");

@@ -22,6 +22,9 @@ final class FakeDatabase implements Database {
         final List<Member> members = new ArrayList<>();
         final List<Definition> schema = new ArrayList<>();
         final List<DroppedColumn> dropped = new ArrayList<>();
+        /** What a client has dropped at another node; this one has it until the nodes agree. */
+        final List<Definition> dropping = new ArrayList<>();
+
         boolean agreed = true;
         String version = "5.0.9";
         /** Rows that were sent to their owners, by table. */
@@ -104,6 +107,8 @@ final class FakeDatabase implements Database {
 
     @Override
     public void awaitSchema() {
+        cluster.schema.removeAll(cluster.dropping);
+        cluster.dropping.clear();
         cluster.agreed = true;
     }
 
