@@ -96,7 +96,7 @@
 
     <properties>
         <!-- The version of Slipway. It is written nowhere else: see docs/develop/release.md. -->
-        <revision>0.4.0</revision>
+        <revision>0.5.0</revision>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- One fixed time stamp for every archive: the same sources give the same bytes. -->
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>

@@ -6,7 +6,7 @@ usage() {
   cat <<'TXT'
 Usage: sh install.sh --version VERSION --url URL (--key KEY | --unsigned) [--jre] [--prefix DIR]
 
-  --version VERSION  such as 0.4.0
+  --version VERSION  such as 0.5.0
   --url URL          the folder that has the archive, SHA256SUMS and SHA256SUMS.minisig: https, http or file
   --key KEY          the publisher's public key of minisign, a line that begins with RW. Needs minisign or OpenSSL 3
   --unsigned         check only the checksum. That finds a damaged download, but not a forged one
@@ -14,7 +14,7 @@ Usage: sh install.sh --version VERSION --url URL (--key KEY | --unsigned) [--jre
   --prefix DIR       install into DIR/share/slipway, and link DIR/bin/slipway (default: ~/.local)
 
 Example:
-  sh install.sh --version 0.4.0 --url https://files.example/slipway/0.4.0 --key RWQ...
+  sh install.sh --version 0.5.0 --url https://files.example/slipway/0.5.0 --key RWQ...
 
 Exit codes: 0 installed, 1 failed or refused, 2 wrong options.
 TXT
@@ -38,7 +38,7 @@ while [ $# -gt 0 ]; do
   esac
   shift
 done
-case $version in '' | *[!0-9A-Za-z.-]*) fail "--version '$version': expected a version such as 0.4.0" 2 ;; esac
+case $version in '' | *[!0-9A-Za-z.-]*) fail "--version '$version': expected a version such as 0.5.0" 2 ;; esac
 [ -n "$url" ] || fail "--url is missing: the address of the folder with the release" 2
 case ${#key}:$key:$unsigned in
   56:RW*: | 0::true) ;;

@@ -3,7 +3,7 @@ description: Downloads a release of Slipway, verifies its signature, and puts th
 
 inputs:
   version:
-    description: The version, such as 0.4.0.
+    description: The version, such as 0.5.0.
     required: true
   url:
     description: The address of the folder that has the files of this version.

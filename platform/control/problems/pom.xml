@@ -86,4 +86,18 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+    <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <resource>
+                <directory>../../../universe-packages/packages</directory>
+                <targetPath>io/slipway/problems</targetPath>
+                <includes>
+                    <include>superseded.txt</include>
+                </includes>
+            </resource>
+        </resources>
+    </build>
 </project>

@@ -1,4 +1,4 @@
-# How EarlierExamplesSystemTest runs the examples of a release. Each example needs a scene or a reason to be left out.
+# How EarlierExamplesSystemTest runs the examples of the last release. Each example needs a scene or a reason to be left out.
 # Patterns match a part of a text, and the first entry that matches counts.
 
 # What the docs promise without an example.
@@ -9,31 +9,39 @@ additional:
   - slipway app add unknown-parameter.json
   - publish_twice loads.json
   - publish_twice fetches.json
-  - deploy_with_stray_hosts
+  - deploy_and_add_hosts
+  - slipway pod add cart.json --wait
+  - slipway pod history /shop/cart
+  - slipway pod rollback /shop/cart
   - slipway app show /missing
   - slipway app scale /shop/cart many
 
 placeholders:
   'http://(127\.0\.0\.1|10\.0\.0\.5):7070|https://master\.example:7070': $SLIPWAY_URL
-  '\bnode-\d\b|(?<=node log |--subject |--name |cache --node )10\.0\.0\.\d+': 127.0.0.1
+  '\bnode-\d\b|(?<=node log |drain |activate |--subject |--name |cache --node )10\.0\.0\.\d+': 127.0.0.1
   '97c1|3f6c09a1|3f2a9c\.\.\.|nightly-202606010030|2026-01-31T12:00:00\.000Z|(?<=--to )2026-06-01T14:02|shop_cart\.instance-5e5c\.\.\.': $(cat id)
   '(/tmp|/backup|/etc/prometheus|target|~(/[\w.-]+)*)/': ./
   '(/etc/slipway/)?(?<= |/)master\.conf': ../master.conf
   ' agent\.conf': ' ../agent.conf'
   'pwgen 20 1|openssl rand -hex 24': cat password.txt
   '2c9d61c2-S0': $(api GET /mesos/slaves | field id | head -n 1)
-  '(?<=group remove /shop|/shop/db db\.tar\.gz)': ' --yes'
+  '(?<=group remove /shop|/shop/db db\.tar\.gz|team remove store --wipe)': ' --yes'
   '(?<=secret get |secret restart )(shop/(jenkins/admin-password|deploy-token)|bank/\w+/password)': shop/db-password
-  '/shop/search index': /shop/cart web
-  '(?<=pod \w{1,9} )/shop/web': /shop/cart
+  '(?<=team \w{1,9} |ci:)store\b': shop
+  '(?<=wait )/shop/production/web|(?<=exec )/store/web': /shop/cart
+  '(?<=apply )delivery': cluster
+  '^curl(?= -H "Authorization)': command curl -sSf --noproxy '*'
+  'shop-hook\.txt': hook.txt
 
 leftOut:
   - reason: is a synopsis, a part of a command, or output
     examples: ['\[[A-Z-]|…|config check:|<<']
+  - reason: shows the manual, whose wording is not stable
+    examples: ['^slipway help']
   - reason: builds Slipway, or starts or restores a cluster
     examples: ['^slipway (up|demo|test|dist|agent|restore|master --config)\b']
   - reason: needs further machines
-    examples: ['^slipway (install|master (add|remove)|volume move)\b|bank --(pool secure|exclusive)']
+    examples: ['^slipway (install|master (add|remove)|volume move)\b|--(pool secure|exclusive)']
   - reason: needs Kafka, Cassandra, PostgreSQL, Spark, Jenkins, edge or Prometheus
     examples:
       - 'slipway (service (?!list)|spark|pipeline|ci|edge)\b|/service/timeseries|shop\.localhost|--lag|--query|--requests|error-rate'
@@ -46,11 +54,11 @@ leftOut:
   - reason: needs sops, or the installer's program
     examples: ['--age |validate .*cluster\.yaml']
   - reason: names a server or a folder outside the test
-    examples: ['(https?|s3)://|file:///|[ >]/(etc|var|srv|mnt)/|auth sso|backup (schedule|run|list|verify|fetch)|volume (snapshots|recover|password)']
+    examples: ['(https?|s3)://|file:///|[ >]/(etc|var|srv|mnt)/|\$URL/|auth (sso|exchange)|backup (schedule|run|list|verify|fetch|rehearse|read-back|volume (?!status))']
   - reason: needs TLS, or the machine's DNS and network rules
-    examples: ['node token|--fingerprint|--public-key|dig |slipway vip|slipway network (?!status)']
+    examples: ['node token|master encrypt$|--fingerprint|--public-key|dig |slipway vip|slipway network (?!status)']
   - reason: needs a person, or runs until it is stopped
-    examples: ['auth (login|logout)|slipway open(?!.*--print)|port-forward|--follow| log .*-f\b|(app|pod) exec (?!.* -- )|secret create \S+$|user (add (?!.*stdin)|passwd)']
+    examples: ['auth (login|logout)|slipway open(?!.*--print)|port-forward|--follow| log .*-f\b|(app|pod) exec (?!.* -- )|secret create \S+$|alert add chat|user (add (?!.*stdin)|passwd)']
   - reason: waits for minutes
     examples: ['--strategy (?!.*--keep-old 0)']
   - reason: shows measurements of the machine or the time of day
@@ -63,7 +71,7 @@ leftOut:
     examples: ['alert (test|add ops|add alive)']
 
 reading: '^slipway ((\w+ ){1,2}(list|show|status|log|tasks|files|diff|history|runs|search|describe|get|check|whoami|report$(?<=policy report))\b|status|top|health|events|open|capacity|version|completion|audit|validate)'
-waiting: '--wait|slipway (deploy(?!ment)|apply|preview remove|(app|pod|group) rollback|release (wait|abort|retry)|volume (backup|restore)|package uninstall|team remove)(?!.*--dry-run)'
+waiting: '--wait|slipway (deploy(?!ment)|apply|preview remove|(app|pod|group) rollback|release (wait|abort|retry)|volume (export|import)|package uninstall|team remove)(?!.*--dry-run)'
 
 # These start tasks. Only the long tests run more than one example of each such command.
 slow: 'slipway (deploy |apply |export |(app|pod|group|release|job|team) \w+)'
@@ -71,11 +79,13 @@ slow: 'slipway (deploy |apply |export |(app|pod|group|release|job|team) \w+)'
 # Each scene begins without apps, pods and jobs, and with the files of start_over in shell.sh.
 # A step with 'until' is repeated until it succeeds.
 scenes:
+  - { examples: production --accept, before: &gaps [until slipway health --production | grep logs-not-forwarded] }
+  - { examples: health --production, before: *gaps, exitCode: 1 }
   - examples: '^slipway (version|completion|config check|master|health|package (search|describe)|backup|service list|network status)'
     before: [until slipway health --units | grep slipway-agent && slipway health]
   - examples: '^slipway (status|top|events|open|capacity|audit|node (list( --json)?$|show|log))'
     before: [app /shop/cart]
-  - { examples: 'publish_twice|deploy_with_stray_hosts', before: [builds] }
+  - { examples: 'publish_twice|deploy_and_add_hosts', before: [builds] }
   - { examples: 'show /missing', before: [], exitCode: 1 }
   - { examples: 'scale /shop/cart many', before: [], exitCode: 2 }
   - examples: unknown-parameter
@@ -110,7 +120,6 @@ scenes:
   - { examples: 'app (history|rollback) /hello', before: [app /hello, app /hello second] }
   - { examples: 'app \w+ /hello', before: [app /hello, until has_written app /hello] }
   - { examples: 'app \w+ /db', before: [app /db, until has_written app /db], effect: tar tzf data.tar.gz }
-  - { examples: 'app show cart', before: [app /cart] }
   - { examples: 'group remove /staging', before: [app /staging/cart] }
   - { examples: app resume, before: [app /shop/cart, slipway app stop /shop/cart] }
   - examples: app autoscale
@@ -157,6 +166,7 @@ scenes:
   - { examples: slipway quota, before: [slipway quota set jenkins --cpus 4 --mem 8g], effect: slipway quota list --json }
   - { examples: cluster add, before: [], effect: slipway cluster list --json }
   - { examples: slipway cluster, before: [slipway cluster add prod $SLIPWAY_URL], effect: slipway cluster list --json }
+  - { examples: auth identity, before: [] }
   - { examples: user add, before: [], effect: slipway auth user list --json }
   - examples: 'slipway auth (?!.*--for ci:)'
     before: [accounts ann ci prometheus, slipway auth user grant ann developer /team, token]
@@ -171,22 +181,19 @@ scenes:
   - { examples: 'package (validate|build|repo add)', before: [slipway package new hello], effect: slipway package repo list }
   - { examples: 'package (install|repo)', before: [repository], effect: slipway package repo list }
   - { examples: 'slipway package|app log hello', before: [repository, slipway package install hello, 'until slipway app log hello | grep .'] }
-  - examples: volume restore
-    before: [app_with_volume /shop/db, until deployed, slipway volume backup /shop/db db.tar.gz --live]
+  - examples: volume import
+    before: [app_with_volume /shop/db, until deployed, slipway volume export /shop/db db.tar.gz --live]
     settled: &healthy slipway app list | grep '1/1 *1/1' && deployed
-  - examples: 'slipway volume (?!rename)'
-    before: [app_with_volume /shop/db, until deployed]
-    settled: *healthy
-  - { examples: volume rename, before: [app_with_volume /shop/db, until deployed], settled: *healthy }
+  - { examples: slipway volume, before: [app_with_volume /shop/db, until deployed], settled: *healthy }
   - { examples: team create, before: [accounts ann bob eve, no_teams], effect: slipway team list --json }
   - { examples: '--for ci:', before: [no_teams, slipway team create shop --account deploy] }
+  - { examples: team share store, before: [no_teams, slipway team create shop --host www.example.com, slipway team create bank] }
   - examples: slipway team
     before:
       - no_teams
       - slipway team create shop --developer ann,bob --host old.example.com
       - slipway team create bank --host www.example.com
     effect: slipway team list --json
-  # An upgraded cluster hides no definitions, unlike the new one of this test.
   - { examples: slipway policy, before: [slipway policy set --no-hide-definitions], effect: slipway policy list --json }
   - { examples: 'node (drain|activate)', before: [slipway node activate 127.0.0.1] }
   # The last scene: it stops the agent.

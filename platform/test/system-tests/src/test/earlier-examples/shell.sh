@@ -81,8 +81,8 @@ builds() {
     {"id":"idle","cmd":"true","instances":0}]}' "$web" >fetches.json
 }
 
-# A note that 0.2.0 ignored, in the file of an app that exists. It prints whether the app was published.
-deploy_with_stray_hosts() {
+# A short field in a file that is otherwise Marathon's, for an app that exists. It prints whether the app was published.
+deploy_and_add_hosts() {
   api PUT /v2/apps/note '{"cmd":"true","instances":0}' >/dev/null
   echo '{"id":"/note","cmd":"true","instances":0,"hosts":["admin.example"]}' >note.json
   if ! slipway deploy -f note.json >/dev/null 2>&1; then

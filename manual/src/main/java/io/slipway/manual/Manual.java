@@ -14,12 +14,8 @@ import java.util.stream.Stream;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 
-/**
- * The pages of a checkout.
- *
- * @param moved for the name of each page that earlier releases had, a link from {@code docs/} to its content
- */
-record Manual(List<Page> pages, Map<String, String> moved) {
+/** The pages of a checkout. */
+record Manual(List<Page> pages) {
     static final String INDEX = "index";
     static final Path DOCS = Path.of("docs");
 
@@ -42,13 +38,7 @@ record Manual(List<Page> pages, Map<String, String> moved) {
             Path source = Path.of(named.getKey());
             pages.add(new Page(named.getValue(), source, Files.readString(checkout.resolve(source))));
         }
-        Map<String, String> moved = new TreeMap<>();
-        for (String line : Files.readAllLines(checkout.resolve("docs/moved.txt"))) {
-            if (!line.startsWith("#") && !line.isBlank()) {
-                moved.put(line.substring(0, line.indexOf(".md ")), line.substring(line.indexOf(' ') + 1));
-            }
-        }
-        return new Manual(pages, moved);
+        return new Manual(pages);
     }
 
     Page page(String name) {

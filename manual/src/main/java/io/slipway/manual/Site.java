@@ -42,10 +42,6 @@ final class Site {
     Map<String, String> files() {
         Map<String, String> files = new TreeMap<>();
         manual.pages().forEach(page -> files.put(page.name() + ".html", html(page)));
-        manual.moved().forEach((name, link) -> {
-            String to = root(name) + address(manual.page(Manual.INDEX), link).orElseThrow();
-            files.put(name + ".html", filled("moved.html", Map.of("to", escaped(to))));
-        });
         files.put("manual.css", HtmlPage.theme() + resource("manual.css"));
         files.put("manual.js", resource("manual.js"));
         files.put("sections.js", sections());

@@ -44,12 +44,6 @@ final class Topics {
                 names.putIfAbsent(kind.anchor(), name);
             }
         }
-        manual.moved().forEach((old, link) -> {
-            Page now = manual.target(manual.page(Manual.INDEX), link)
-                    .orElseThrow(() -> new IllegalArgumentException("docs/moved.txt: there is no page " + link));
-            names.putIfAbsent(old, now.name());
-            names.putIfAbsent(lastWord(old), now.name());
-        });
         Map<String, String> files = new TreeMap<>();
         texts.forEach((name, text) -> files.put(name + ".txt", text));
         names.forEach((word, name) -> files.merge("names", word + " " + name + "\n", String::concat));

@@ -2,19 +2,16 @@ package io.slipway.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.version.Build;
 import io.slipway.testing.Checkout;
-import io.slipway.testing.Commands;
-import io.slipway.testing.Need;
-import io.slipway.testing.Needs;
-import io.slipway.testing.PreviousRelease;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The pages of this checkout, from "docs/README.md" on. */
 class ManualTest {
-    private static final Pattern ADDRESS = Pattern.compile("(?:href=\"|src=\"|url=)([^\"]+)\"");
+    private static final Pattern ADDRESS = Pattern.compile("(?:href=\"|src=\")([^\"]+)\"");
     private static final Pattern GUIDE =
             Pattern.compile("(cluster|apps|network|ci|data)/.*|download|getting-started|concepts|ui|from-dcos");
 
@@ -55,34 +52,19 @@ class ManualTest {
                 : target.getFragment() == null || file.contains("id=\"" + target.getFragment() + "\"");
     }
 
+    /** Blocks of code are left out, because they show the versions of packages. */
     @Test
-    @Needs(Need.HISTORY)
-    void everyPageOfEarlierReleasesLeadsSomewhere() {
-        List<String> words = Topics.files(manual)
-                .get("names")
-                .lines()
-                .map(line -> line.replaceFirst(" .*", ""))
-                .toList();
-        List<String> pages = Stream.of(PreviousRelease.V0_1, PreviousRelease.V0_2, PreviousRelease.V0_3)
-                .flatMap(release -> Commands.run(
-                                "git",
-                                "-C",
-                                Checkout.root().toString(),
-                                "ls-tree",
-                                "-r",
-                                "--name-only",
-                                release.commit(),
-                                "docs")
-                        .lines())
-                .filter(file -> file.endsWith(".md") && !file.endsWith("README.md"))
-                .map(file -> file.replaceAll("^docs/|\\.md$", ""))
-                .toList();
-
-        assertThat(words).as("the pages, and docs/moved.txt").containsAll(pages);
-        assertThat(pages).hasSizeGreaterThan(100).allMatch(page -> site.containsKey(page + ".html"));
-        assertThat(manual.pages())
-                .extracting(Page::name)
-                .doesNotContainAnyElementsOf(manual.moved().keySet());
+    void onlyTheChangelogAndThePageOnUpgradingNameEarlierVersions() {
+        Pattern version = Pattern.compile("(?<![-.:\\w])0\\.[1-9]\\.0(?![-.]?\\w)");
+        assertThat(manual.pages().stream()
+                        .filter(page ->
+                                !List.of("changelog", "cluster/upgrading").contains(page.name()))
+                        .flatMap(page -> version.matcher(page.markdown().replaceAll("(?s)```.*?```", ""))
+                                .results()
+                                .map(MatchResult::group)
+                                .filter(found -> !found.equals(Build.VERSION))
+                                .map(found -> page.name() + ": " + found)))
+                .isEmpty();
     }
 
     @Test

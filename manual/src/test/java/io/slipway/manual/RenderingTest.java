@@ -35,16 +35,14 @@ class RenderingTest {
             ## Topics
             """);
 
-    private final Manual manual = new Manual(
-            List.of(
-                    new Page(
-                            Manual.INDEX,
-                            Path.of("docs/README.md"),
-                            "# Manual\n## Data\n[a](data/kafka.md)\n## Reference\n[b](reference/kafka.md)"),
-                    page("reference/kafka", "# Kafka in detail\n## Limits"),
-                    page("reference/problems", "# Problems\n### disk-full\nFree space.\n### node-lost\nStart it."),
-                    GUIDE),
-            Map.of("old/brokers", "data/kafka.md#topics"));
+    private final Manual manual = new Manual(List.of(
+            new Page(
+                    Manual.INDEX,
+                    Path.of("docs/README.md"),
+                    "# Manual\n## Data\n[a](data/kafka.md)\n## Reference\n[b](reference/kafka.md)"),
+            page("reference/kafka", "# Kafka in detail\n## Limits"),
+            page("reference/problems", "# Problems\n### disk-full\nFree space.\n### node-lost\nStart it."),
+            GUIDE));
 
     private static Page page(String name, String markdown) {
         return new Page(name, Path.of("docs/" + name + ".md"), markdown);
@@ -58,7 +56,6 @@ class RenderingTest {
                 .contains("Set &lt;name&gt; as the <a href=\"../reference/kafka.html#limits\">")
                 .contains("an example (in the source: <code>examples/a.yaml</code>) do")
                 .contains("<h2 id=\"topics\">", "<h2 id=\"topics-1\">", "href=\"../manual.css\"");
-        assertThat(files.get("old/brokers.html")).contains("url=../data/kafka.html#topics");
         assertThat(files.get("sections.js"))
                 .contains("[\"data/kafka.html#topics\",\"Kafka\",\"Topics\",\"cat <<'END' a \\\"line\\\" \\\\ of");
     }
@@ -92,7 +89,7 @@ class RenderingTest {
         Map<String, String> files = Topics.files(manual);
 
         assertThat(files.get("names").lines())
-                .contains("kafka data/kafka", "old/brokers data/kafka", "disk-full problems/disk-full")
+                .contains("kafka data/kafka", "disk-full problems/disk-full")
                 .doesNotContain("kafka reference/kafka");
         assertThat(files.get("problems/disk-full.txt")).contains("Free space.").doesNotContain("Start it");
     }

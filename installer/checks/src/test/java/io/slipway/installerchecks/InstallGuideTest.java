@@ -48,7 +48,7 @@ class InstallGuideTest {
             Map.of("10.0.0.1", "m1", "10.0.0.11", "a1", "10.0.0.12", "a2", "10.0.0.13", "a3", "10.0.0.21", "p1");
 
     private static final String SEED = "slipway.installer.seed";
-    private static final String ARCHIVE = "slipway-0.4.0.tar.gz";
+    private static final String ARCHIVE = "slipway-0.5.0.tar.gz";
 
     /** Chooses the moments at which the installer is killed. */
     private final long seed = Long.getLong(SEED, System.nanoTime());

@@ -53,11 +53,14 @@ class ReleaseTest {
     }
 
     @Test
-    void theInstallerReadsItsVersionAndFormatLevel() throws IOException {
+    void theInstallerReadsItsVersionFormatLevelAndSupersededPackages() throws IOException {
         int level = Integer.parseInt(
                 Files.readString(Checkout.path("distribution/format-level")).strip());
-        assertThat(Compatibility.of(ReleaseArchive.of(release.archive())))
-                .isEqualTo(new Compatibility(level, Release.version()));
+        Compatibility read = Compatibility.of(ReleaseArchive.of(release.archive()));
+
+        assertThat(read.formatLevel()).isEqualTo(level);
+        assertThat(read.version()).isEqualTo(Release.version());
+        assertThat(read.superseded()).contains("kafka 4.3.1-0.2.0");
     }
 
     @Test

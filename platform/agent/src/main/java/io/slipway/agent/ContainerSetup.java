@@ -77,8 +77,11 @@ record ContainerSetup(
         Attributes attributes = AgentFeature.PROCESS_VOLUMES.describe(given, isolation.canMount() && socket != null);
         attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
         attributes = AgentFeature.BUILD_IMAGES.describe(attributes, isolation.canBuildImages());
-        attributes = AgentFeature.TASK_IDENTITY.describe(attributes, true);
-        attributes = NetworkFolders.describe(AgentFeature.NAMED_VOLUMES.describe(attributes, true));
+        attributes = AgentFeature.PROCESS_NETWORKS.describe(attributes, socket != null && isolation.canEnterNetworks());
+        attributes = NetworkFolders.describe(attributes);
+        for (String name : AgentFeature.OF_ALL) {
+            attributes = attributes.with(name, new Value.Text(AgentFeature.YES));
+        }
         if (config.containers().enforceDisk()) {
             attributes = attributes.with(AgentInfo.ENFORCE_DISK_ATTRIBUTE, new Value.Text(AgentFeature.YES));
         }
@@ -86,10 +89,7 @@ record ContainerSetup(
             attributes = EngineMachine.describe(attributes, socket);
         }
         return isolation
-                .describe(AgentFeature.CONFIG_FILES.describe(
-                        AgentFeature.PROCESS_NETWORKS.describe(
-                                attributes, socket != null && isolation.canEnterNetworks()),
-                        true))
+                .describe(attributes)
                 .with(TaskInfo.ENGINE_ATTRIBUTE, new Value.Text(socket == null ? "none" : "docker"));
     }
 

@@ -149,9 +149,7 @@ class BackupCommandsTest {
     void readsBackAndRehearsesWithoutAClusterOrAWrite() throws IOException {
         assertThat(run(0, "backup schedule --to ~/backups --key-file ~/key --change-key --cron @yearly"))
                 .contains("--read-back 7d");
-        assertThat(run(1, "backup read-back"))
-                .as("the saved cluster is not finalized")
-                .contains("finalize");
+        assertThat(run(0, "backup read-back")).contains("Read back");
         run(0, "backup schedule --off");
         door = new LoopbackTransport(new Router());
         Path work = Files.createDirectory(folder.resolve("work"));

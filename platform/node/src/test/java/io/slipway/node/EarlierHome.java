@@ -39,6 +39,7 @@ import io.slipway.packages.PackagesConfig;
 import io.slipway.probes.PrometheusClient;
 import io.slipway.problems.ClusterProblems;
 import io.slipway.problems.ProblemSources;
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
@@ -64,6 +65,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -107,6 +109,7 @@ record EarlierHome(
                 Path file = home.resolve(entry.getName());
                 Files.createDirectories(file.getParent());
                 Files.write(file, zip.readAllBytes());
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
         }
     }
@@ -127,7 +130,7 @@ record EarlierHome(
         Closers closers = new Closers();
         Clock clock = new Then(written, Clock.system().nanoTime());
         RaftLog raft = new RaftLog(stored);
-        raft.keepFormatLevel(loop(closers, "level", clock));
+        raft.keepFormatLevel(loop(closers, "level", clock), FormatLevel.OLDEST, home.resolve("backups"));
         ReplicatedLog log = wrapper.apply(raft);
         Metrics metrics = closers.add("metrics", new Metrics());
         Ids ids = Ids.secure();

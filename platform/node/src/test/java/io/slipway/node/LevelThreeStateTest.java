@@ -10,50 +10,30 @@ import io.slipway.admission.Terms;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.file.BackupKey;
-import io.slipway.dns.names.Zone;
-import io.slipway.endpoints.AppEndpoints;
-import io.slipway.folders.FolderCluster;
-import io.slipway.folders.Folders;
-import io.slipway.folders.ledger.Contents;
 import io.slipway.folders.ledger.Folder;
 import io.slipway.folders.ledger.FolderId;
 import io.slipway.folders.ledger.Preview;
 import io.slipway.http.Headers;
-import io.slipway.http.LoopbackTransport;
-import io.slipway.http.Router;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
-import io.slipway.master.view.MasterView;
-import io.slipway.membership.epoch.EpochFiles;
-import io.slipway.membership.epoch.Epochs;
-import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
-import io.slipway.runtime.collections.PersistentMap;
-import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.text.Cidr;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.testing.Await;
 import io.slipway.testing.SlowTest;
-import io.slipway.topology.network.leader.ClusterNetwork;
-import io.slipway.topology.network.leader.Surroundings;
 import io.slipway.topology.network.plan.NetworkSettings;
-import io.slipway.topology.network.plan.Party;
 import io.slipway.topology.network.plan.Peer;
 import io.slipway.topology.network.plan.Share;
 import io.slipway.topology.network.plan.TeamMode;
-import io.slipway.volumes.backups.VolumeBackups;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,10 +56,7 @@ class LevelThreeStateTest {
     private Path home;
 
     private final RewrittenState state = new RewrittenState();
-    private Folders folders;
-    private ClusterNetwork network;
-    private VolumeBackups volumeBackups;
-    private Epochs epochs;
+    private final FurtherComponents further = new FurtherComponents("prod", DOOR);
 
     @Test
     void readsTheHomeAndWritesItsStateUnchanged() throws Exception {
@@ -117,7 +94,9 @@ class LevelThreeStateTest {
     private void hasEverything() throws Exception {
         try (Closers closers = new Closers();
                 EarlierHome today = EarlierHome.lead(
-                        stored(), WRITTEN, log -> join(EarlierHome.context(closers, WRITTEN), state.watch(log)))) {
+                        stored(),
+                        WRITTEN,
+                        log -> further.join(EarlierHome.context(closers, WRITTEN), state.watch(log)))) {
             Await.until("the policies to be read", today.policies()::isCurrent);
             TeamsView teams = today.teams().current().join();
             assertThat(teams.teams().size()).isEqualTo(2);
@@ -131,27 +110,13 @@ class LevelThreeStateTest {
             hasMachines(today);
             hasClosedTeams();
             // The backup of the cluster is taken before those of the volumes, so it lacks the last of them.
-            assertThat(volumeBackups.lastBackup("snapshot#rows#named-3941d36a")).isPresent();
-            assertThat(epochs.current().orElseThrow().masters()).containsExactly(DOOR);
+            assertThat(further.volumeBackups.lastBackup("snapshot#rows#named-3941d36a"))
+                    .isPresent();
+            assertThat(further.epochs.current().orElseThrow().masters()).containsExactly(DOOR);
         }
         assertThat(state.differences())
                 .as("see 'Formats on disk' in docs/develop/internals.md")
                 .isEmpty();
-    }
-
-    /** Adds the components that came with level 3. */
-    private ReplicatedLog join(ComponentContext context, ReplicatedLog log) {
-        folders = new Folders(context, log, new Silent());
-        network = new ClusterNetwork(context, log, new Silent());
-        volumeBackups = new VolumeBackups(context, log);
-        Epochs.Self self = new Epochs.Self(
-                "prod",
-                () -> List.of(URI.create(DOOR)),
-                door -> new LoopbackTransport(new Router()),
-                new EpochFiles.Memory(new ConcurrentHashMap<>()),
-                reason -> {});
-        epochs = new Epochs(context, log, self, Optional.empty());
-        return log;
     }
 
     private static void hasTeam(EarlierHome today, Team team) throws Exception {
@@ -189,7 +154,7 @@ class LevelThreeStateTest {
     }
 
     private void hasFolders(String team) {
-        Map<FolderId, Folder> all = folders.known().folders();
+        Map<FolderId, Folder> all = further.folders.known().folders();
         assertThat(all).hasSize(4);
         Folder store = all.get(new FolderId("/" + team, "store"));
         assertThat(store.applied().commit()).contains("c0ffee");
@@ -218,7 +183,7 @@ class LevelThreeStateTest {
     }
 
     private void hasClosedTeams() {
-        assertThat(network.settings())
+        assertThat(further.network.settings())
                 .isEqualTo(new NetworkSettings(
                         true,
                         TeamMode.CLOSED,
@@ -226,55 +191,12 @@ class LevelThreeStateTest {
                         1500,
                         false,
                         List.of(Cidr.parse("192.0.2.0/24"))));
-        assertThat(network.peers())
+        assertThat(further.network.peers())
                 .extracting(Peer::host, Peer::subnet)
                 .containsExactly(tuple(AGENT, Cidr.parse("10.200.0.0/24")));
-        assertThat(network.shares())
+        assertThat(further.network.shares())
                 .extracting(Share::path, Share::owner, Share::with, Share::guest)
                 .containsExactlyInAnyOrder(
                         tuple("/snapshot/db", 16, Share.ALL, 0), tuple("/records/db", 18, "snapshot", 16));
-    }
-
-    /** A cluster that tells these components nothing, so that they keep what they have read. */
-    private static final class Silent implements Surroundings, FolderCluster {
-        @Override
-        public boolean leads() {
-            return false;
-        }
-
-        @Override
-        public Zone zone() {
-            return Zone.EMPTY;
-        }
-
-        @Override
-        public PersistentMap<PathId, AppEndpoints> apps() {
-            return PersistentMap.of();
-        }
-
-        @Override
-        public List<Party> parties() {
-            return List.of();
-        }
-
-        @Override
-        public boolean confines() {
-            return true;
-        }
-
-        @Override
-        public CompletableFuture<MasterView> view() {
-            return new CompletableFuture<>();
-        }
-
-        @Override
-        public CompletableFuture<Contents> contents() {
-            return new CompletableFuture<>();
-        }
-
-        @Override
-        public CompletableFuture<List<String>> clear(PathId path) {
-            return new CompletableFuture<>();
-        }
     }
 }

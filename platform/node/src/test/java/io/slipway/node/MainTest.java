@@ -8,6 +8,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.node.command.Commands;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -53,6 +54,15 @@ class MainTest {
         assertThat(Cli.run(context, new String[0], () -> Commands.all(Map.of())))
                 .isEqualTo(2);
         assertThat(out.toString()).startsWith("Usage: slipway").contains("  restore", "  app ");
+    }
+
+    @Test
+    void everyCommandPrintsTheVersion() {
+        assertThat(Cli.run(context, new String[] {"--version"}, () -> Commands.all(Map.of())))
+                .isZero();
+        assertThat(Cli.run(context, new String[] {"app", "list", "-V"}, () -> Commands.all(Map.of())))
+                .isZero();
+        assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.startsWith("slipway " + Build.VERSION));
     }
 
     @Test

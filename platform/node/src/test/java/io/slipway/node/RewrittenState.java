@@ -1,5 +1,6 @@
 package io.slipway.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.json.Json;
 import io.slipway.replication.Core;
 import io.slipway.replication.LogChannel;
@@ -11,6 +12,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +25,12 @@ final class RewrittenState {
     private final Set<String> compared = ConcurrentHashMap.newKeySet();
     private final List<String> differences = new CopyOnWriteArrayList<>();
     private final List<CompletableFuture<Boolean>> replays = new CopyOnWriteArrayList<>();
+    private final Map<String, JsonNode> read = new ConcurrentHashMap<>();
+
+    /** The snapshot of a component when it had read everything. */
+    JsonNode of(String component) {
+        return Objects.requireNonNull(read.get(component), component);
+    }
 
     Set<String> compared() {
         return compared;
@@ -66,7 +75,11 @@ final class RewrittenState {
                             (byte[]) arguments[0],
                             shell.snapshot().get());
                 case "committed" -> rewrite(name, coreOf(shell), (List<?>) arguments[0]);
-                case "leading" -> replayed.complete(true);
+                case "leading" -> {
+                    byte[] state = shell.snapshot().get();
+                    read.put(name, state.length > 0 && state[0] == '{' ? Json.parse(state) : Json.object());
+                    replayed.complete(true);
+                }
                 case "failed" -> replayed.completeExceptionally((Throwable) arguments[0]);
                 default -> {}
             }

@@ -1,22 +1,18 @@
 package io.slipway.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.access.policy.Policies;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.http.Headers;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
-import io.slipway.replication.FormatLevelException;
-import io.slipway.scheduler.operations.SchedulerApi;
+import io.slipway.replication.FormatLevel;
 import io.slipway.scheduler.snapshot.Snapshot;
 import io.slipway.testing.Await;
 import io.slipway.vips.copy.VipFile;
@@ -24,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -344,40 +339,14 @@ class StateFormatTest {
     }
 
     @Test
-    void anUpgradedClusterEnforcesNoPoliciesAndStoresNoneBeforeItIsFinalized() throws Exception {
+    void raisingTheLevelOfALogSwitchesNoPoliciesOn() throws Exception {
         EarlierHome.unpack("state-2.zip", home);
         try (EarlierHome today = EarlierHome.lead(home, SECOND)) {
             Await.until("the policies to be read", today.policies()::isCurrent);
             assertThat(today.policies().state().enforces()).isFalse();
-            assertThatThrownBy(today.policies()
-                            .change(state -> new Policies.Changed<>(state.withSwitches(true, false), true))::join)
-                    .hasCauseInstanceOf(FormatLevelException.class);
+            assertThat(today.policies().state().hidesDefinitions()).isFalse();
+            assertThat(home.resolve("log/format")).hasContent("slipway-log " + FormatLevel.OLDEST);
         }
-    }
-
-    @Test
-    void anUpgradedClusterReleasesOnlyWhatThePreviousVersionCanTakeOver() throws Exception {
-        Map<String, String> refused = Map.of(
-                "a release of a pod",
-                        "{'id':'/p','containers':[{'name':'a','resources':{'cpus':1,'mem':32},'exec':{'command':{'shell':'a'}}}]}",
-                "a config file", "{'id':'/f','cmd':'work','files':[{'path':'a','content':'a'}]}");
-        EarlierHome.unpack("state-2.zip", home);
-        try (EarlierHome today = EarlierHome.lead(home, SECOND)) {
-            refused.forEach((feature, definition) -> assertThatThrownBy(() -> release(today, definition))
-                    .hasCauseInstanceOf(FormatLevelException.class)
-                    .hasMessageContaining(feature));
-            assertThat(release(today, "{'id':'/plain','cmd':'work'}").release()).isNotNull();
-        }
-    }
-
-    private static SchedulerApi.StartedRelease release(EarlierHome today, String definition) {
-        String body = "{'strategy':'canary','apps':[" + definition + "]}";
-        return today.scheduler()
-                .api()
-                .release(
-                        new AppRequests().release(Json.parse(body.replace('\'', '"'))),
-                        new SchedulerApi.Options(false, false))
-                .join();
     }
 
     private static AppDefinition app(Snapshot apps, String id) {

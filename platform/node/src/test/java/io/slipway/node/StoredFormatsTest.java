@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @SlowTest
 class StoredFormatsTest {
     /** The highest level of the last release. The list is only replaced when this number rises. */
-    private static final int RELEASED = 3;
+    private static final int RELEASED = 4;
 
     private static final Path LIST = Path.of("src/test/resources/stored-types.txt");
     private static final List<Class<?>> CORES = new ClassFileImporter()

@@ -11,7 +11,6 @@ import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.machines.CloudInit;
 import io.slipway.installer.machines.JoinOrder;
-import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.rollout.KnownAddresses;
 import io.slipway.runtime.files.WholeFile;
@@ -39,7 +38,6 @@ import picocli.CommandLine.Option;
             "  slipway install cloud-init --archive-url file:///srv/slipway.tar.gz --pool ci --uses 20"
         })
 final class CloudInitCommand extends HostsCommand {
-    private static final int LEVEL = 3;
 
     @Option(
             names = "--archive-url",
@@ -94,14 +92,7 @@ final class CloudInitCommand extends HostsCommand {
             ReleaseArchive release = release(session);
             SlipwayClient client =
                     session.cluster().answering(session.inventory().masters());
-            if (client.masters()
-                    .format()
-                    .filter(format -> format.level() >= LEVEL)
-                    .isEmpty()) {
-                throw new CommandException("reusable join tokens need format level " + LEVEL
-                        + "; upgrade the cluster to 0.3.0" + " or later, and run 'slipway install finalize'");
-            }
-            Function<JoinOrder.Grant, JoinOrder> order = order(session, client, release);
+            Function<JoinOrder.Grant, JoinOrder> order = order(session, client);
             JoinToken token = client.joinTokens()
                     .create(request.withRelease(session.releases().currentName()));
             JoinOrder.Grant grant = new JoinOrder.Grant(token.token(), token.attributes(), token.isPublic());
@@ -134,11 +125,8 @@ final class CloudInitCommand extends HostsCommand {
     }
 
     /** Asks for everything first, so that a failure leaves no token behind. */
-    private static Function<JoinOrder.Grant, JoinOrder> order(
-            Session session, SlipwayClient client, ReleaseArchive release) {
-        Inventory inventory = Compatibility.of(release).enforcesDisks()
-                ? session.inventory()
-                : session.inventory().withoutAgentSetting(Compatibility.ENFORCE_DISK);
+    private static Function<JoinOrder.Grant, JoinOrder> order(Session session, SlipwayClient client) {
+        Inventory inventory = session.inventory();
         List<String> masters = inventory.masters().stream()
                 .map(master -> KnownAddresses.node(session.state(), master).address())
                 .toList();

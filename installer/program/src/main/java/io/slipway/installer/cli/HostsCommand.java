@@ -91,6 +91,9 @@ abstract class HostsCommand extends PhaseCommand {
     }
 
     private static void enter(Session session, Access access) {
+        if (access != Access.RECOVERS) {
+            session.releases().requireSupported();
+        }
         if (access == Access.CHANGES || access == Access.RECOVERS) {
             session.shared().lock();
         }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Makes this machine an agent of a running cluster.",
             "The file from 'slipway install cloud-init' runs this command, as root."
         },
-        footer = {"%nExamples:", "  slipway install join /var/lib/slipway-join/order.json slipway-0.4.0.tar.gz"})
+        footer = {"%nExamples:", "  slipway install join /var/lib/slipway-join/order.json slipway-0.5.0.tar.gz"})
 final class JoinCommand implements Runnable {
     private final InstallerContext context;
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 abstract class ReleaseCommand extends HostsCommand {
     @Option(
             names = "--ignore-missing-programs",
-            description = "Continue although installed packages need programs of a later release."
+            description = "Continue although installed packages need programs that the release lacks."
                     + " Their tasks keep running, but cannot restart.")
     private boolean ignoreMissingPrograms;
 
@@ -18,11 +18,18 @@ abstract class ReleaseCommand extends HostsCommand {
         super(context);
     }
 
-    /** @param accepted called after all checks, before the first restart */
-    final void changeRelease(Session session, ReleaseArchive target, Consumer<ReleaseChange> accepted) {
+    /**
+     * Checks the cluster, and then brings all hosts to the target.
+     *
+     * @param repairs whether to go on if no master responds
+     * @param accepted called after all checks, before the first restart
+     */
+    final void changeRelease(
+            Session session, ReleaseArchive target, boolean repairs, Consumer<ReleaseChange> accepted) {
         Rollout rollout = session.rollout(target, true);
-        ReleaseChange change = rollout.releaseChange();
-        change.checkLog(session.releases()::settled);
+        ReleaseChange change = rollout.releaseChange(repairs);
+        change.checkLog();
+        change.checkNodes();
         if (!ignoreMissingPrograms) {
             change.checkPrograms();
         }

@@ -1,8 +1,10 @@
 package io.slipway.installer.cli;
 
+import io.slipway.installer.plan.ReleaseId;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
+import io.slipway.runtime.version.Build;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,10 +52,10 @@ final class Releases {
 
     /** The archive of the current release. The first deployment sets it, upgrades change it. */
     ReleaseArchive expected() {
-        return substitute.filter(any -> isLost()).or(() -> saved(CURRENT)).orElseGet(offered);
+        return substitute.or(() -> saved(CURRENT)).orElseGet(offered);
     }
 
-    /** For this run, an archive takes the place of the lost one. Only {@link #restoring} saves that. */
+    /** For this run, an archive takes the place of the current one. Only {@link #restoring} saves that. */
     void substitute(ReleaseArchive release) {
         substitute = Optional.of(release);
     }
@@ -89,6 +91,19 @@ final class Releases {
         return deployed().getFileName().toString().replaceAll("^slipway-|\\.tar\\.gz$", "");
     }
 
+    /** Why this installer does not work with the current release; empty if it does, or nothing was deployed yet. */
+    Optional<String> tooOld() {
+        return file(CURRENT).flatMap(any -> ReleaseId.tooOld(currentName(), "the cluster"));
+    }
+
+    /** @throws StateException if the current release is {@link #tooOld} */
+    void requireSupported() {
+        tooOld().ifPresent(why -> {
+            throw new StateException(why + ". No host was changed. Run 'slipway install upgrade' with the command of "
+                    + Build.OLDEST_SUPPORTED + " first: see docs/cluster/upgrading.md.");
+        });
+    }
+
     private Path deployed() {
         return file(CURRENT)
                 .orElseThrow(() ->
@@ -98,13 +113,6 @@ final class Releases {
     /** Whether an upgrade to this release would only continue or repeat an earlier command. */
     boolean isCurrent(ReleaseArchive release) {
         return isSame(deployed(), release);
-    }
-
-    /** The release before an unfinished upgrade, else the current one; empty if its archive is gone. */
-    Optional<ReleaseArchive> settled() {
-        return file(state.read(UPGRADE).orElse("").isEmpty() ? CURRENT : PREVIOUS)
-                .filter(Files::isReadable)
-                .map(archives);
     }
 
     /**

@@ -106,7 +106,7 @@ final class RestoreCommand extends RecoveryCommand {
         try (Session session = session(edited.map(text -> new ClusterFile(path(), InventoryReader.read(text)))
                 .orElseGet(this::clusterFile))) {
             new SavedLogKeys(session.state()).prepareRestore(chosen.backup().state(), chosen.name(), chosen.logKeys());
-            ReleaseArchive release = session.recoveredRelease();
+            ReleaseArchive release = session.restoredRelease();
             Rollout rollout = session.restoring(release);
             MasterRestore restore = new MasterRestore(
                     session.running(),

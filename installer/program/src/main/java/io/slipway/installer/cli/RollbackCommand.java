@@ -23,7 +23,7 @@ final class RollbackCommand extends ReleaseCommand {
             String from = session.releases().expected().id().id();
             ReleaseArchive before = session.releases().previous();
             terminal().note("rolling back from " + from + " to " + before.id().id());
-            changeRelease(session, before, change -> session.releases().rollback());
+            changeRelease(session, before, true, change -> session.releases().rollback());
         }
     }
 }

@@ -18,6 +18,7 @@ import io.slipway.installer.machines.JoinedMachines;
 import io.slipway.installer.network.MastersNetwork;
 import io.slipway.installer.network.NetworkSetup;
 import io.slipway.installer.plan.Node;
+import io.slipway.installer.plan.ReleaseId;
 import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.Archives;
@@ -109,10 +110,7 @@ final class Session implements AutoCloseable {
 
     /** What decides about the container network, beside the hosts. */
     NetworkSetup.Situation situation() {
-        return new NetworkSetup.Situation(
-                masters(state).isEmpty(),
-                secured(),
-                () -> Compatibility.of(releases().expected()).hasNetwork());
+        return new NetworkSetup.Situation(masters(state).isEmpty(), secured());
     }
 
     /** Finds hosts of {@code cluster.yaml} by name. */
@@ -175,6 +173,7 @@ final class Session implements AutoCloseable {
      * version.
      */
     ReleaseArchive recoveredRelease() {
+        releases.requireSupported();
         if (!releases().isLost()) {
             return releases().expected();
         }
@@ -193,6 +192,18 @@ final class Session implements AutoCloseable {
         }
         releases.substitute(found);
         return found;
+    }
+
+    /** The release for a restore: the cluster's, or this installer's if the backup is from one that is too old. */
+    ReleaseArchive restoredRelease() {
+        if (releases.tooOld().isEmpty()) {
+            return recoveredRelease();
+        }
+        ReleaseArchive newer = own().orElseGet(this::offered);
+        note("note: the backup is from release " + releases.currentName() + ", which this installer cannot install;"
+                + " all hosts get " + newer.id().id());
+        releases.substitute(newer);
+        return newer;
     }
 
     private static boolean hasVersion(ReleaseArchive archive, String release) {
@@ -300,6 +311,10 @@ final class Session implements AutoCloseable {
     }
 
     private Rollout unchecked(ReleaseArchive release, boolean stopAtFirst) {
+        ReleaseId.tooOld(release.id().id(), "a host with " + release.file().getFileName())
+                .ifPresent(why -> {
+                    throw new CommandException(why + ". No host was changed. Use a newer archive.");
+                });
         boolean tls = secured();
         return new Rollout(new Rollout.Setting(
                 fleet,

@@ -1,8 +1,6 @@
 package io.slipway.installer.cli;
 
-import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
-import io.slipway.installer.rollout.ReleaseChange;
 import io.slipway.installer.steps.HostSteps;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +23,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
-            "  slipway install upgrade slipway-0.4.0.tar.gz    an archive built with './slipway dist'",
+            "  slipway install upgrade slipway-0.5.0.tar.gz    an archive built with './slipway dist'",
             "  slipway install upgrade                         the release of this installer"
         })
 final class UpgradeCommand extends ReleaseCommand {
@@ -51,27 +49,16 @@ final class UpgradeCommand extends ReleaseCommand {
                     : session.archive(context().folder().resolve(given));
             String before = session.releases().currentName();
             terminal().note("upgrading from " + before + " to " + fresh.id().id());
-            changeRelease(session, fresh, change -> begin(session.releases(), fresh, change));
+            boolean backsUp = !noBackup && !session.releases().isCurrent(fresh);
+            changeRelease(session, fresh, !backsUp, change -> {
+                if (backsUp) {
+                    terminal().note("wrote the backup " + change.backUp());
+                }
+                session.releases().upgrade(fresh);
+            });
             clearOldReleases(session);
             session.noteFormat();
         }
-    }
-
-    private void begin(Releases releases, ReleaseArchive fresh, ReleaseChange change) {
-        if (!releases.isCurrent(fresh)) {
-            if (!noBackup) {
-                terminal().note("wrote the backup " + change.backUp());
-            }
-            if (releases.settled()
-                    .map(Compatibility::of)
-                    .filter(last -> last.formatLevel() == Compatibility.BEFORE_LEVELS)
-                    .isPresent()) {
-                terminal()
-                        .note("warning: the cluster runs an early build of 0.1.0, which cannot read"
-                                + " the log of later releases; only a backup leads back to it");
-            }
-        }
-        releases.upgrade(fresh);
     }
 
     /** If this fails on a host, the old releases are kept there until the next upgrade. */

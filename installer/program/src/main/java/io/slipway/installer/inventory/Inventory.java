@@ -125,13 +125,6 @@ public record Inventory(
         return with(ipDetect, Optional.of(names.orElse(Names.CONTAINERS)), agentSettings);
     }
 
-    /** The same without one of the {@link #agentSettings}. */
-    public Inventory withoutAgentSetting(String key) {
-        Map<String, String> rest = new TreeMap<>(agentSettings);
-        rest.remove(key);
-        return with(ipDetect, names, rest);
-    }
-
     /** Whether the hosts and their containers use the DNS servers of the cluster. */
     public boolean dns() {
         return names.equals(Optional.of(Names.HOSTS));

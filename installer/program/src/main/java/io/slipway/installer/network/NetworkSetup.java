@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,9 +63,8 @@ public final class NetworkSetup {
      *
      * @param fresh whether no deployment has begun yet
      * @param secured whether it has a login
-     * @param supported whether its release has the network; it is only asked if that matters
      */
-    public record Situation(boolean fresh, boolean secured, BooleanSupplier supported) {}
+    public record Situation(boolean fresh, boolean secured) {}
 
     /** @param setting what it works with */
     public NetworkSetup(Setting setting) {
@@ -112,7 +110,7 @@ public final class NetworkSetup {
                 .anyMatch(host -> host.address().matches("localhost|127\\.[0-9.]+"));
         if (!situation.fresh()) {
             defaults = memory.defaults();
-        } else if (isRequired() || (!local && situation.supported().getAsBoolean())) {
+        } else if (isRequired() || !local) {
             defaults = NONE.switched(true).withTeams(Optional.of(Teams.CLOSED).filter(any -> situation.secured()));
         }
         NetworkSettings asked = wish.without(memory.applied());
@@ -134,12 +132,6 @@ public final class NetworkSetup {
     }
 
     private Optional<Finding> refusal(Situation situation) {
-        if (isRequired()
-                && !change.equals(NONE)
-                && current.equals(NONE)
-                && !situation.supported().getAsBoolean()) {
-            return error("its release has no container network", "0.3.0 or later", "upgrade and finalize first");
-        }
         if (change.separatesTeams() && !situation.secured()) {
             return error("it has no login, and so no teams", "a login", "remove network-teams");
         }

@@ -12,7 +12,6 @@ import io.slipway.installer.rollout.KnownAddresses;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.Members;
 import io.slipway.installer.rollout.Poller;
-import io.slipway.installer.rollout.RolloutException;
 import io.slipway.runtime.files.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -183,13 +182,7 @@ final class PatchedCluster {
         if (apps.isEmpty()) {
             return;
         }
-        Optional<Capacity.Spread> found =
-                ask(host, client -> unlessUnknown(() -> client.capacity().spread("/")));
-        if (found.isEmpty()) {
-            note(host, "warning: the masters' release cannot spread apps again; run 'slipway install upgrade'");
-            return;
-        }
-        List<String> uneven = found.get().apps().stream()
+        List<String> uneven = ask(host, client -> client.capacity().spread("/")).apps().stream()
                 .filter(app -> !app.state().equals("fixed"))
                 .map(Capacity.AppSpread::id)
                 .filter(apps::contains)
@@ -211,7 +204,7 @@ final class PatchedCluster {
         }
     }
 
-    /** Empty if the masters do not know the route, or what it is asked about. */
+    /** Empty if the app has been removed meanwhile. */
     private static <T> Optional<T> unlessUnknown(Supplier<T> request) {
         try {
             return Optional.of(request.get());
@@ -228,14 +221,10 @@ final class PatchedCluster {
         try {
             return question.apply(client).stream().map(why -> app + ": " + why).toList();
         } catch (ClientException e) {
-            if (e.status() != UNKNOWN) {
-                throw e;
-            }
-            if (client.apps().find(app).isEmpty()) {
+            if (e.status() == UNKNOWN && client.apps().find(app).isEmpty()) {
                 return List.of();
             }
-            throw new RolloutException("the masters' release cannot ask " + app
-                    + " whether its nodes may stop; run 'slipway install upgrade' first.");
+            throw e;
         }
     }
 }

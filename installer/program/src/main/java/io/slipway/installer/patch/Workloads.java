@@ -1,7 +1,6 @@
 package io.slipway.installer.patch;
 
 import io.slipway.client.App;
-import io.slipway.client.ClientException;
 import io.slipway.client.Pod;
 import io.slipway.client.PodInstance;
 import io.slipway.client.SlipwayClient;
@@ -34,17 +33,10 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods, Set<String> w
     }
 
     private static Set<String> withData(SlipwayClient client) {
-        try {
-            return client.volumes().list("/", false).volumes().stream()
-                    .filter(one -> !one.kind().equals("engine"))
-                    .flatMap(one -> one.users().stream())
-                    .collect(Collectors.toSet());
-        } catch (ClientException e) {
-            if (e.status() != 404) { // masters of 0.1.0 have no such list
-                throw e;
-            }
-            return Set.of();
-        }
+        return client.volumes().list("/", false).volumes().stream()
+                .filter(one -> !one.kind().equals("engine"))
+                .flatMap(one -> one.users().stream())
+                .collect(Collectors.toSet());
     }
 
     /** The apps on a host that are asked before their nodes stop. */

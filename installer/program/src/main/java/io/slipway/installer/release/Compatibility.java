@@ -4,31 +4,20 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Which clusters a release can take over.
  *
  * @param formatLevel the highest format level of the log that it reads
  * @param version the version of its programs for packages; empty if it is not known
+ * @param superseded the releases of packages that its catalogue no longer has, each as {@code NAME VERSION}
  */
-public record Compatibility(int formatLevel, String version) {
-    /** A setting of agents that new files have, and that releases before 0.4.0 refuse. */
-    public static final String ENFORCE_DISK = "enforce-disk";
-
-    /** Builds of 0.1.0 without jobs, such as 6ad21c4. No later release writes a log that they read. */
-    public static final int BEFORE_LEVELS = 0;
-
-    /** The last build of 0.1.0, which does not state its level. */
-    public static final int FIRST_LEVEL = 1;
-
-    /** The first level at which the log can be encrypted. */
-    public static final int ENCRYPTION_LEVEL = 4;
-
-    private static final int NETWORK_LEVEL = 3;
-    private static final int DISK_LEVEL = 4;
+public record Compatibility(int formatLevel, String version, Set<String> superseded) {
     private static final String VERSION = "(\\d{1,9}(?:\\.\\d{1,9})*)";
     private static final Pattern LIBRARY =
             Pattern.compile("[^/]*/lib/(?:client/)?slipway-replication-" + VERSION + ".*\\.jar");
@@ -37,20 +26,27 @@ public record Compatibility(int formatLevel, String version) {
     /** Reads an archive, which takes a few seconds. */
     public static Compatibility of(ReleaseArchive archive) {
         List<String> names = ReleaseArchive.names(archive.file());
-        int unstated =
-                names.stream().anyMatch(name -> name.contains("/lib/slipway-jobs-")) ? FIRST_LEVEL : BEFORE_LEVELS;
         return new Compatibility(
-                names.stream()
-                        .filter(name -> name.matches("[^/]*/format-level"))
-                        .findFirst()
+                find(names, "format-level")
                         .map(name -> level(archive.file(), name))
-                        .orElse(unstated),
+                        .orElse(0),
                 names.stream()
                         .map(LIBRARY::matcher)
                         .filter(Matcher::matches)
                         .map(found -> found.group(1))
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                find(names, "universe/superseded.txt").stream()
+                        .flatMap(name ->
+                                ReleaseArchive.text(archive.file(), name).lines())
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static Optional<String> find(List<String> names, String path) {
+        return names.stream()
+                .filter(name -> name.substring(name.indexOf('/') + 1).equals(path))
+                .findFirst();
     }
 
     private static int level(Path archive, String name) {
@@ -60,16 +56,6 @@ public record Compatibility(int formatLevel, String version) {
                     + "', expected a number; build the archive again with './slipway dist'");
         }
         return Integer.parseInt(text);
-    }
-
-    /** Whether the release has the container network. */
-    public boolean hasNetwork() {
-        return formatLevel >= NETWORK_LEVEL;
-    }
-
-    /** Whether its agents have the setting {@code enforce-disk}. */
-    public boolean enforcesDisks() {
-        return formatLevel >= DISK_LEVEL;
     }
 
     /** A program of a later release that the definition of an app, a pod or a job names. */

@@ -88,7 +88,8 @@ final class AgentRestarts {
 
     /**
      * A failed start and one with the previous configuration can take longer than an agent may be silent. The leader
-     * would then replace its tasks. The restart does not depend on the answer: masters before 0.3.0 refuse the call.
+     * would then replace its tasks. The restart goes on if no master takes the call, because it may be what repairs
+     * the cluster.
      */
     private void tellMasters(Collection<Node> nodes, Node agent, BiConsumer<Nodes, String> call) {
         try {

@@ -1,9 +1,7 @@
 package io.slipway.installer.rollout;
 
 import io.slipway.backups.file.LogKeyUse;
-import io.slipway.client.LogFormat;
 import io.slipway.client.Masters;
-import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.state.SavedLogKeys;
 import io.slipway.installer.steps.HostSteps;
 import java.io.IOException;
@@ -20,15 +18,9 @@ public record LogEncrypting(MasterReplacement.Setting cluster) {
      * Gives all masters the key to switch to.
      *
      * @param rotate whether that is a new one although the log is encrypted
-     * @throws RolloutException if the cluster cannot be encrypted yet, or a master does not get the key
+     * @throws RolloutException if a master does not get the key
      */
     public void deliverKey(Rollout rollout, boolean rotate) {
-        int level = masters().format().map(LogFormat::level).orElse(Compatibility.FIRST_LEVEL);
-        if (level < Compatibility.ENCRYPTION_LEVEL) {
-            throw new RolloutException("encrypting the log needs format level " + Compatibility.ENCRYPTION_LEVEL
-                    + ", but the cluster is at level " + level + ". Nothing was changed. Upgrade it, and run 'slipway"
-                    + " install finalize'.");
-        }
         SavedLogKeys saved = new SavedLogKeys(cluster.state());
         rollout.plan(rollout.nodes(cluster.inventory().masters())); // saves the keys that only masters have
         rollout.work().throwIfMasterFailed("nothing was changed");

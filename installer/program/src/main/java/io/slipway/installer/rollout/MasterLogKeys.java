@@ -4,14 +4,12 @@ import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.LogKeyring;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.plan.Node;
-import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.state.SavedLogKeys;
 import io.slipway.installer.state.StateFolder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The keys of the log that a rollout gives to the masters. Used by one thread. */
 final class MasterLogKeys {
@@ -19,7 +17,6 @@ final class MasterLogKeys {
     private final StepRunner work;
     private final SavedLogKeys saved;
     private final Set<HostSpec> asked = new HashSet<>();
-    private @Nullable Boolean supported;
 
     MasterLogKeys(Rollout.Setting setting, StepRunner work) {
         this.setting = setting;
@@ -43,10 +40,10 @@ final class MasterLogKeys {
                     outcome.failure().ifPresent(failure -> work.fail(spec, failure));
                     outcome.value().ifPresent(text -> text.lines().forEach(line -> adopt(line, spec)));
                 });
-        if (saved.read().isEmpty() && setting.state().read(StateFolder.MASTERS).isEmpty() && isSupported()) {
+        if (saved.read().isEmpty() && setting.state().read(StateFolder.MASTERS).isEmpty()) {
             saved.addUnused(Optional.empty());
         }
-        return !saved.read().isEmpty() && isSupported() ? saved.read() : LogKeyring.NONE;
+        return saved.read();
     }
 
     private void adopt(String line, HostSpec master) {
@@ -56,13 +53,5 @@ final class MasterLogKeys {
             setting.progress()
                     .accept("warning: the key file of the log on " + master.address() + " has a damaged line");
         }
-    }
-
-    /** Earlier releases refuse the setting. */
-    private boolean isSupported() {
-        if (supported == null) {
-            supported = Compatibility.of(setting.release()).formatLevel() >= Compatibility.ENCRYPTION_LEVEL;
-        }
-        return supported;
     }
 }

@@ -6,7 +6,6 @@ import io.slipway.installer.inventory.Role;
 import io.slipway.installer.plan.Layout;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
-import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.steps.RestoreSteps;
 import io.slipway.runtime.files.Sha256;
@@ -29,9 +28,6 @@ import java.util.stream.Stream;
 public final class MasterRestore {
     /** The installer's file with the token of an unfinished restore: its time, and the digest of its backup. */
     public static final String PENDING = "restore";
-
-    /** The first format level of releases that fence old masters. */
-    private static final int FENCING_LEVEL = 3;
 
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
@@ -193,7 +189,6 @@ public final class MasterRestore {
                 .filter(node -> node.spec().equals(first))
                 .findFirst()
                 .orElseThrow();
-        boolean adopts = Compatibility.of(rollout.setting().release()).formatLevel() > Compatibility.FIRST_LEVEL;
         List<String> notes = new ArrayList<>();
         boolean fresh = !continues();
         if (fresh) {
@@ -205,7 +200,7 @@ public final class MasterRestore {
         work.prepare(plan);
         work.throwIfMasterFailed("no daemon was started");
         if (fresh) {
-            write(leader, plan, adopts ? options(agents(nodes)) : List.of());
+            write(leader, plan, options(agents(nodes)));
         }
         work.on(List.of(leader), (node, steps) -> Restart.activating(steps, "master"), plan, "master started");
         if (!fresh) { // those that had joined are needed for a majority
@@ -220,13 +215,11 @@ public final class MasterRestore {
         notes.addAll(lostAgents.markGone(first));
         notes.addAll(order.schedule().update(cluster.cluster().at(first).backups()));
         if (!unreached().isEmpty()) {
-            notes.add(fateOfUnreached());
+            notes.add("Old masters that were not reached are fenced if they start again: " + names(unreached()) + ".");
         }
         cluster.progress().accept("masters: " + leader.address() + " has the backup, and waits for the agents");
         new AgentRestarts(rollout.setting(), work, rollout::plan).runTogether(rollout.plan(nodes));
-        if (!adopts) {
-            notes.add("This release replaces tasks that began after the backup, and may repeat runs of jobs.");
-        } else if (!agents(nodes).isEmpty()) {
+        if (!agents(nodes).isEmpty()) {
             notes.addAll(awaitAdoption());
         }
         new MasterGrowth(cluster, others).run(rollout);
@@ -246,7 +239,7 @@ public final class MasterRestore {
             options.add("--agents=" + String.join(",", agents));
         }
         long epoch = Math.max(order.epoch(), lostAgents.epoch());
-        if (epoch > 0 && Compatibility.of(rollout.setting().release()).formatLevel() >= FENCING_LEVEL) {
+        if (epoch > 0) {
             options.add("--after-epoch=" + epoch);
         }
         if (order.runMissedJobs()) {
@@ -270,18 +263,6 @@ public final class MasterRestore {
                 .forEach(host -> notes.add("The old log of " + host.address() + " is kept there in " + Layout.LIB
                         + "/master/before-" + token + "."));
         unreached().forEach(host -> new MasterHistory(cluster.state()).addFormer(host, true));
-    }
-
-    private String fateOfUnreached() {
-        boolean fences = cluster.cluster()
-                .at(first)
-                .masters()
-                .format()
-                .filter(format -> format.level() >= FENCING_LEVEL)
-                .isPresent();
-        return "Old masters that were not reached "
-                + (fences ? "are fenced if they start again: " : "must never start again with their disks: ")
-                + names(unreached()) + ".";
     }
 
     private void write(Node leader, Map<Node, List<Step>> plan, List<String> options) {

@@ -144,13 +144,7 @@ public final class NodeRemoval {
     private List<Volumes.Volume> volumes() {
         List<Volumes.Volume> all = new ArrayList<>();
         Poller.until(setting.clock(), ANSWER_LIMIT, "the list of volumes", () -> {
-            try {
-                all.addAll(client().volumes().list("/", false).volumes());
-            } catch (ClientException e) {
-                if (e.status() != UNKNOWN) { // masters of 0.1.0 have no such list
-                    throw e;
-                }
-            }
+            all.addAll(client().volumes().list("/", false).volumes());
             return Optional.empty();
         });
         return all;

@@ -10,8 +10,8 @@ import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.release.Compatibility;
-import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What precedes an upgrade or a rollback: the checks that the other release can take over, and the backup. */
@@ -34,8 +33,10 @@ public final class ReleaseChange {
 
     private final Rollout.Setting setting;
     private final Compatibility target;
+    private final boolean repairs;
 
-    ReleaseChange(Rollout.Setting setting) {
+    ReleaseChange(Rollout.Setting setting, boolean repairs) {
+        this.repairs = repairs;
         this.setting = setting;
         this.target = Compatibility.of(setting.release());
     }
@@ -43,31 +44,16 @@ public final class ReleaseChange {
     /**
      * Checks that the release reads the log. This also works while the masters are down.
      *
-     * @param settled returns the last release that all masters have run, if its archive still exists
      * @throws RolloutException if it does not
      */
-    public void checkLog(Supplier<Optional<ReleaseArchive>> settled) {
-        String release = "release " + setting.release().id().id();
-        String remedy = " Nothing was changed. To go back anyway, restore a backup from before the upgrade: see "
-                + setting.state().path().resolve(BACKUPS) + " and docs/cluster/upgrading.md.";
+    public void checkLog() {
         int level = levelOnDisk();
-        if (level > Math.max(target.formatLevel(), Compatibility.FIRST_LEVEL)) {
-            throw new RolloutException(release + " cannot read the log: it reads up to format level "
-                    + target.formatLevel() + ", and the cluster is finalized at level " + level + "." + remedy);
-        }
-        if (target.formatLevel() == Compatibility.BEFORE_LEVELS
-                && (settled.get()
-                                .map(Compatibility::of)
-                                .filter(last -> last.formatLevel() > target.formatLevel())
-                                .isPresent()
-                        || ask(
-                                        "the release of the leader",
-                                        client -> client.masters().format())
-                                .flatMap(Function.identity())
-                                .isPresent())) {
-            throw new RolloutException(release
-                    + " cannot read the log: it is an early build of 0.1.0, and a later release has written to the log."
-                    + remedy);
+        if (level > target.formatLevel()) {
+            throw new RolloutException("release " + setting.release().id().id()
+                    + " cannot read the log: it reads up to format level " + target.formatLevel()
+                    + ", and the cluster is finalized at level " + level
+                    + ". Nothing was changed. To go back anyway, restore a backup from before the upgrade: see "
+                    + setting.state().path().resolve(BACKUPS) + " and docs/cluster/upgrading.md.");
         }
     }
 
@@ -82,18 +68,51 @@ public final class ReleaseChange {
         return levels.values().stream().mapToInt(Outcome::orThrow).max().orElseThrow();
     }
 
-    /** @throws RolloutException if tasks could not restart, because their programs come with a later release */
+    /** @throws RolloutException if a master or an agent is too old to work beside this release */
+    public void checkNodes() {
+        List<String> old = ask(
+                "the versions of the nodes",
+                client -> Stream.concat(
+                                client.masters().list().stream()
+                                        .flatMap(one -> tooOld("master " + one.id(), one.version())),
+                                client.nodes().list().stream()
+                                        .flatMap(one -> tooOld("agent " + one.hostname(), one.version())))
+                        .toList());
+        if (!old.isEmpty()) {
+            throw new RolloutException(String.join("; ", old) + ". Nothing was changed. Run 'slipway install upgrade'"
+                    + " with the command of " + Build.OLDEST_SUPPORTED + " first, and replace joined machines.");
+        }
+    }
+
+    /** The leader does not know the version of a master that has never answered it. */
+    private static Stream<String> tooOld(String node, String version) {
+        return version.isEmpty() ? Stream.empty() : Build.parse(version).tooOld(node).stream();
+    }
+
+    /** @throws RolloutException if tasks could not restart, because the release lacks their programs */
     public void checkPrograms() {
+        List<String> updates = ask(
+                "the installed packages",
+                client -> client.packages().list().stream()
+                        .filter(one -> target.superseded().contains(one.name() + " " + one.version()))
+                        .map(one -> "\n  slipway package update " + one.name() + " --app-id " + one.appId()
+                                + " --wait    # has " + one.version())
+                        .toList());
+        if (!updates.isEmpty()) {
+            throw new RolloutException("release " + setting.release().id().id()
+                    + " no longer has the installed versions of some packages, so their tasks could not restart."
+                    + " Nothing was changed. Update them first, or use --ignore-missing-programs:"
+                    + String.join("", updates));
+        }
         List<String> missing = ask(
-                        "the programs of installed packages",
-                        client -> Stream.of(
-                                        client.apps().list().stream().map(App::json),
-                                        client.pods().list().stream().map(Pod::json),
-                                        jobs(client).stream().map(Job::json))
-                                .flatMap(Function.identity())
-                                .flatMap(definition -> missingProgram(definition).stream())
-                                .toList())
-                .orElse(List.of());
+                "the programs of installed packages",
+                client -> Stream.of(
+                                client.apps().list().stream().map(App::json),
+                                client.pods().list().stream().map(Pod::json),
+                                client.jobs().list().stream().map(Job::json))
+                        .flatMap(Function.identity())
+                        .flatMap(definition -> missingProgram(definition).stream())
+                        .toList());
         if (!missing.isEmpty()) {
             throw new RolloutException(
                     "release " + setting.release().id().id() + " lacks programs that tasks need to restart: "
@@ -104,30 +123,30 @@ public final class ReleaseChange {
         }
     }
 
-    private static List<Job> jobs(SlipwayClient client) {
-        try {
-            return client.jobs().list();
-        } catch (ClientException e) {
-            if (e.status() == 404) { // early builds of 0.1.0
-                return List.of();
-            }
-            throw e;
-        }
-    }
-
     private Optional<String> missingProgram(Json definition) {
         return target.missingProgram(definition.toString())
                 .map(program -> definition.get("id").text("") + " needs " + program);
     }
 
-    /** Empty if the masters do not answer: changing the release may be what repairs them. */
-    private <T> Optional<T> ask(String what, Function<SlipwayClient, T> question) {
+    /**
+     * Returns the obstacles that a question finds.
+     *
+     * @throws RolloutException if it gets no answer, unless no master responds and this change may repair them
+     */
+    private List<String> ask(String what, Function<SlipwayClient, List<String>> question) {
         try {
-            return Optional.of(question.apply(
-                    setting.cluster().answering(setting.inventory().masters())));
-        } catch (HostException | ClientException e) {
+            return question.apply(
+                    setting.cluster().answering(setting.inventory().masters()));
+        } catch (ClientException e) {
+            throw new RolloutException("cannot check " + what + ": " + e.getMessage()
+                    + ". Nothing was changed. Look at 'slipway health', and run the command again.");
+        } catch (HostException e) {
+            if (!repairs) {
+                throw new RolloutException("cannot check " + what + ": " + e.getMessage()
+                        + ". Nothing was changed. Fix the cause, or upgrade with --no-backup.");
+            }
             setting.progress().accept("warning: cannot check " + what + ": " + e.getMessage());
-            return Optional.empty();
+            return List.of();
         }
     }
 

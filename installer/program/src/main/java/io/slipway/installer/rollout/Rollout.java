@@ -14,7 +14,6 @@ import io.slipway.installer.plan.Planner;
 import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.plan.Step;
 import io.slipway.installer.preflight.Facts;
-import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.report.ProgressListener;
 import io.slipway.installer.state.StateFolder;
@@ -33,7 +32,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Brings hosts to their desired state. First it prepares everything that does not affect daemons, on all hosts in
@@ -48,7 +46,6 @@ public final class Rollout {
     private final Setting setting;
     private final StepRunner work;
     private final MasterLogKeys logKeys;
-    private @Nullable Inventory usable;
     private final Map<String, String> numbers = new LinkedHashMap<>();
 
     /**
@@ -152,27 +149,11 @@ public final class Rollout {
         }
     }
 
-    /** New files have a setting that earlier releases refuse. It must not prevent their installation or a rollback. */
-    private Inventory forRelease() {
-        Inventory known = usable;
-        if (known == null) {
-            known = setting.inventory();
-            if (known.agentSettings().containsKey(Compatibility.ENFORCE_DISK)
-                    && !Compatibility.of(setting.release()).enforcesDisks()) {
-                setting.progress()
-                        .accept("note: " + Compatibility.ENFORCE_DISK + " has no effect before release 0.4.0");
-                known = known.withoutAgentSetting(Compatibility.ENFORCE_DISK);
-            }
-            usable = known;
-        }
-        return known;
-    }
-
     /** Plans the steps for these hosts. Hosts that cannot be checked are marked as failed. */
     public Map<Node, List<Step>> plan(List<Node> nodes) {
         Secrets secrets = setting.secrets().apply(nodes).with(logKeys.of(nodes));
         DesiredState desired = new DesiredState(
-                forRelease(),
+                setting.inventory(),
                 withAllMasters(nodes),
                 setting.release().id(),
                 secrets,
@@ -349,9 +330,13 @@ public final class Rollout {
                         || item.name().equals(Layout.PROXY));
     }
 
-    /** The checks and the backup for a cluster that runs another release. */
-    public ReleaseChange releaseChange() {
-        return new ReleaseChange(setting);
+    /**
+     * The checks and the backup for a cluster that runs another release.
+     *
+     * @param repairs whether to go on if no master responds
+     */
+    public ReleaseChange releaseChange(boolean repairs) {
+        return new ReleaseChange(setting, repairs);
     }
 
     Setting setting() {

@@ -80,9 +80,10 @@ log_keys() { # prints the keys of the log that this host has
   [ ! -f "$R/etc/slipway/log.key.sealed" ] || unseal /etc/slipway/log.key.sealed 2>/dev/null
   true
 }
-earlier_logs() { # prints the copies of the log that replacements and restores have set aside
-  for copy in "$R"/var/lib/slipway/master.replaced "$R"/var/lib/slipway/master/before-*; do
-    [ ! -d "$copy" ] || echo "${copy#"$R"}"
+earlier_logs() { # prints the copies of the log that replacements, restores and upgrades have set aside
+  for copy in "$R"/var/lib/slipway/master.replaced "$R"/var/lib/slipway/master/before-* \
+    "$R"/var/lib/slipway/master/backups/format-level-*.backup; do
+    [ ! -e "$copy" ] || echo "${copy#"$R"}"
   done
 }
 

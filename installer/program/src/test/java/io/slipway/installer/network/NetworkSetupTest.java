@@ -57,7 +57,6 @@ class NetworkSetupTest {
             2);
     private boolean fresh = true;
     private boolean secured = true;
-    private boolean supported = true;
 
     @TempDir
     private Path folder;
@@ -188,7 +187,7 @@ class NetworkSetupTest {
     private List<String> deploy(String yaml) {
         masters.changes.clear();
         NetworkSetup setup = setup(yaml);
-        List<Finding> findings = setup.check(new NetworkSetup.Situation(fresh, secured, () -> supported));
+        List<Finding> findings = setup.check(new NetworkSetup.Situation(fresh, secured));
         if (findings.stream().noneMatch(one -> one.severity() == Severity.ERROR)) {
             setup.prepare(Set.of());
             fresh = false;
@@ -221,14 +220,6 @@ class NetworkSetupTest {
         assertThat(deploy("network-teams: closed")).containsExactly("error network: it has no login, and so no teams");
         deploy("");
         assertThat(masters.changes).containsExactly("network: true");
-    }
-
-    @Test
-    void anEarlierReleaseGetsNoNetwork() {
-        supported = false;
-        assertThat(deploy("network: true")).containsExactly("error network: its release has no container network");
-        assertThat(deploy("")).isEmpty();
-        assertThat(masters.changes).isEmpty();
     }
 
     @Test

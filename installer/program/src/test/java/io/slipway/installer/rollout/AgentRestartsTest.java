@@ -63,7 +63,7 @@ class AgentRestartsTest {
     }
 
     @Test
-    void restartsAgentsUnderMastersOfAnEarlierRelease() throws IOException {
+    void restartsAgentsAlthoughTheMastersRefuseTheAnnouncement() throws IOException {
         master.awaits = false;
 
         assertThat(cluster.deploy(CHANGED)).containsExactly("10.0.0.4 agent restart", "10.0.0.5 agent restart");

@@ -56,11 +56,9 @@ class LogEncryptingTest {
         cluster = new FolderCluster(folder, master, "m1", "m2", "m3", "a1");
         Path distribution = FolderMachine.distribution(folder, "encrypting");
         Files.writeString(distribution.resolve("bin/slipway"), PROGRAM);
-        Files.writeString(distribution.resolve("format-level"), "4");
         release = ReleaseArchive.pack(distribution, folder.resolve("archives"));
         saved = new SavedLogKeys(cluster.state);
         m1 = cluster.machine("m1");
-        master.level = 4;
     }
 
     @AfterEach
@@ -108,22 +106,11 @@ class LogEncryptingTest {
     }
 
     @Test
-    void anEarlierReleaseGetsNoKey() throws IOException {
-        cluster.deploy(ONE);
-        assertThat(saved.read().isEmpty()).isTrue();
-        saved.addUnused(Optional.empty());
-        assertThat(cluster.deploy(ONE)).isEmpty();
-    }
-
-    @Test
     void anExistingClusterGetsItsKeyOnRequestAndRotatesWithoutARestart() throws IOException {
         cluster.state.write(StateFolder.MASTERS, "m1");
         deploy(ONE);
-        master.level = 3;
-        assertThatThrownBy(() -> deliver(ONE, false)).hasMessageContaining("slipway install finalize");
         assertThat(saved.read().isEmpty()).isTrue();
 
-        master.level = 4;
         deliver(ONE, false);
         List<String> starts = cluster.starts();
         assertThat(starts).containsExactly("m1 master restart", "a1 agent restart", "m1 master restart");
@@ -239,12 +226,15 @@ class LogEncryptingTest {
         Files.write(backups.resolve("2.backup"), backup(3, "0123456789ab"));
         Files.createDirectories(m1.root().resolve("var/lib/slipway/master.replaced"));
         Files.createDirectories(m1.root().resolve("var/lib/slipway/master/before-restore-1"));
+        Files.createFile(Files.createDirectories(m1.root().resolve("var/lib/slipway/master/backups"))
+                .resolve("format-level-3.backup"));
 
         assertThat(new LogEncrypting(setting(ONE)).leftovers())
                 .containsExactly(
                         plain.toString(),
                         "m1:/var/lib/slipway/master.replaced",
-                        "m1:/var/lib/slipway/master/before-restore-1");
+                        "m1:/var/lib/slipway/master/before-restore-1",
+                        "m1:/var/lib/slipway/master/backups/format-level-3.backup");
         assertThat(plain).exists();
     }
 }

@@ -32,7 +32,7 @@ class MasterRestoreTest {
     private static final String PROGRAM = """
         #!/bin/sh
         [ "$1" = restore ] || exit 0
-        home=${2%.backup}
+        home=${4%/etc/*}/var/lib/slipway/master
         mkdir "$home/log" && cp "$2" "$home/log/format" && echo "adopted with $5" >"$home/restore-report.txt"
         """;
 
@@ -48,7 +48,6 @@ class MasterRestoreTest {
         cluster = new FolderCluster(folder, master, "m1", "m2", "m3", "a1");
         Path distribution = FolderMachine.distribution(folder, "restoring");
         Files.writeString(distribution.resolve("bin/slipway"), PROGRAM);
-        Files.writeString(distribution.resolve("format-level"), "2");
         release = ReleaseArchive.pack(distribution, folder.resolve("archives"));
         cluster.deploy(ONE);
     }

@@ -8,7 +8,8 @@ import io.slipway.installer.testing.FolderMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,16 +26,14 @@ class ReleaseChangeTest {
 
     private final ScriptedMaster master = new ScriptedMaster().members("m-10-0-0-1");
     private FolderCluster cluster;
-    private ReleaseArchive early;
     private ReleaseArchive first;
     private ReleaseArchive second;
 
     @BeforeEach
     void create() throws IOException {
         cluster = new FolderCluster(folder, master, HOST);
-        early = release("early", "lib/client/slipway-replication-0.1.0.jar");
-        first = release("first", "lib/client/slipway-replication-0.1.0.jar", "lib/slipway-jobs-0.1.0.jar");
-        second = release("second", "lib/client/slipway-replication-0.10.0.jar", "format-level");
+        first = release("0.4.0", 4, "");
+        second = release("0.10.0", 5, "# Not in the catalogue.\n\nkafka 4.3.1-0.2.0\n");
     }
 
     @AfterEach
@@ -42,11 +41,11 @@ class ReleaseChangeTest {
         cluster.close();
     }
 
-    private ReleaseArchive release(String name, String... files) throws IOException {
-        Path distribution = FolderMachine.distribution(folder, name);
-        for (String file : files) {
-            write(distribution.resolve(file), "2\n");
-        }
+    private ReleaseArchive release(String version, int level, String superseded) throws IOException {
+        Path distribution = FolderMachine.distribution(folder, version);
+        write(distribution.resolve("lib/client/slipway-replication-" + version + ".jar"), "");
+        write(distribution.resolve("format-level"), level + "\n");
+        write(distribution.resolve("universe/superseded.txt"), superseded);
         return ReleaseArchive.pack(distribution, folder.resolve("archives"));
     }
 
@@ -56,34 +55,72 @@ class ReleaseChangeTest {
     }
 
     private ReleaseChange changeTo(ReleaseArchive release) {
-        return cluster.rollout(FolderCluster.inventory(YAML), release).releaseChange();
+        return changeTo(release, false);
+    }
+
+    private ReleaseChange changeTo(ReleaseArchive release, boolean repairs) {
+        return cluster.rollout(FolderCluster.inventory(YAML), release).releaseChange(repairs);
     }
 
     @Test
     void refusesAReleaseThatCannotReadTheLogAlsoWhileMastersAreDown() throws IOException {
         Path format = cluster.machine(HOST).root().resolve("var/lib/slipway/master/log/format");
         master.isGoneFrom(HOST);
-        write(format, "slipway-log 1");
-        changeTo(first).checkLog(() -> Optional.of(second));
-        changeTo(early).checkLog(() -> Optional.of(early));
-        assertThatThrownBy(() -> changeTo(early).checkLog(() -> Optional.of(first)))
-                .hasMessageContaining("an early build of 0.1.0");
+        write(format, "slipway-log 4");
+        changeTo(first).checkLog();
 
-        write(format, "slipway-log 2");
-        changeTo(second).checkLog(() -> Optional.of(second));
-        assertThatThrownBy(() -> changeTo(first).checkLog(() -> Optional.of(second)))
-                .hasMessageContainingAll("reads up to format level 1", "finalized at level 2");
+        write(format, "slipway-log 5");
+        changeTo(second).checkLog();
+        assertThatThrownBy(changeTo(first)::checkLog)
+                .hasMessageContainingAll("reads up to format level 4", "finalized at level 5");
+    }
+
+    @Test
+    void namesEachNodeThatIsTooOld() {
+        master.members("m-old", "m-silent").with("a-old", "slaves").with("a-last", "slaves");
+        master.versions.putAll(Map.of("m-silent", "", "a-last", "0.4.0"));
+        changeTo(second).checkNodes();
+
+        master.versions.putAll(Map.of("m-old", "0.3.0+9603ca02", "a-old", "0.2.0"));
+        assertThatThrownBy(changeTo(second)::checkNodes)
+                .hasMessageContainingAll(
+                        "master m-old runs Slipway 0.3.0", "agent a-old runs Slipway 0.2.0", "the command of 0.4.0")
+                .hasMessageNotContainingAny("a-last", "m-silent");
+    }
+
+    @Test
+    void namesTheUpdateOfEachSupersededPackage() {
+        String kafka = """
+            {"appId": "%s", "packageInformation": {"packageDefinition": {"name": "kafka", "version": "%s"}}}""";
+        master.packages = List.of(kafka.formatted("/shop/bus", "4.3.1-0.2.0"), kafka.formatted("/kafka", "4.3.1-0.4.0"))
+                .toString();
+        changeTo(first).checkPrograms();
+        assertThatThrownBy(changeTo(second)::checkPrograms)
+                .hasMessageContaining("slipway package update kafka --app-id /shop/bus")
+                .hasMessageNotContaining("/kafka");
+    }
+
+    @Test
+    void aQuestionWithoutAnAnswerStopsTheChangeUnlessItRepairsSilentMasters() {
+        master.packages = "";
+        assertThatThrownBy(changeTo(second, true)::checkPrograms)
+                .hasMessageContaining("cannot check the installed packages");
+
+        master.isGoneFrom(HOST);
+        assertThatThrownBy(changeTo(second)::checkNodes).hasMessageContainingAll("no master responds", "--no-backup");
+        changeTo(second, true).checkNodes();
+        changeTo(second, true).checkPrograms();
     }
 
     @Test
     void refusesAReleaseWithoutTheProgramsOfInstalledPackages() {
         master.apps = """
-    {"id": "/kafka", "fetch": [{"uri": "mvn:io.slipway:package-kafka:0.2.0"}]},
-    {"id": "/edge", "fetch": [{"uri": "mvn:io.slipway:package-edge:0.1.0"}]}
+    {"id": "/kafka", "fetch": [{"uri": "mvn:io.slipway:package-kafka:0.5.0"}]},
+    {"id": "/edge", "fetch": [{"uri": "mvn:io.slipway:package-edge:0.4.0"}]}
     """;
         changeTo(second).checkPrograms();
         assertThatThrownBy(changeTo(first)::checkPrograms)
-                .hasMessageContaining("/kafka needs io.slipway:package-kafka:0.2.0")
+                .hasMessageContaining("/kafka needs io.slipway:package-kafka:0.5.0")
                 .hasMessageNotContaining("/edge");
     }
 

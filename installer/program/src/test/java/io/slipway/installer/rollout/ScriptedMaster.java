@@ -7,10 +7,12 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.runtime.version.Build;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +31,7 @@ final class ScriptedMaster implements Cluster {
     /** For how many requests an agent is missing after such an announcement. Then {@code back a1} is noted. */
     int looksUntilBack;
 
-    /** Whether it takes such announcements; 0.2.0 does not. */
+    /** Whether it takes such announcements. */
     boolean awaits = true;
 
     /** The number of following requests that fail. */
@@ -41,7 +43,7 @@ final class ScriptedMaster implements Cluster {
     /** The definitions of apps, as JSON. */
     String apps = "";
 
-    /** The volumes, as JSON; without any it has no such list, like 0.1.0. */
+    /** The volumes, as JSON. */
     String volumes = "";
 
     /** Where its backups go; empty without a schedule. */
@@ -53,8 +55,11 @@ final class ScriptedMaster implements Cluster {
     /** The keys that the bucket accepts. */
     List<String> validKeys = List.of(s3Key);
 
-    /** The format level of its log; 0 if it has none, like 0.1.0. */
-    int level;
+    /** The installed packages, as a JSON array; if this is empty, their route is unknown. */
+    String packages = "[]";
+
+    /** The versions of members and agents that do not run this build. */
+    final Map<String, String> versions = new HashMap<>();
 
     /** The id of the key of its log; empty if that is not encrypted. */
     String logKey = "";
@@ -125,13 +130,14 @@ final class ScriptedMaster implements Cluster {
                         useKey(Json.parse(new String(request.body(), StandardCharsets.UTF_8))
                                 .get("s3Credentials")
                                 .text(s3Key));
-                    case "/system/v1/format" -> HttpResponse.json(level == 0 ? 404 : 200, "{\"level\": " + level + "}");
+                    case "/package/list" ->
+                        HttpResponse.json(packages.isEmpty() ? 404 : 200, "{\"packages\": " + packages + "}");
+                    case "/v1/jobs" -> HttpResponse.json(200, "[]");
                     case "/system/v1/encryption" ->
                         HttpResponse.json(200, logKey.isEmpty() ? "{}" : "{\"key\": \"" + logKey + "\"}");
                     case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
-                    case "/slipway/v1/volumes" ->
-                        HttpResponse.json(volumes.isEmpty() ? 404 : 200, "{\"volumes\": [" + volumes + "]}");
+                    case "/slipway/v1/volumes" -> HttpResponse.json(200, "{\"volumes\": [" + volumes + "]}");
                     case "/v2/pods/::status" -> HttpResponse.json(200, "[]");
                     case "/mesos/slaves" -> HttpResponse.json(200, slaves());
                     case "/system/v1/revoked-agents" -> HttpResponse.json(200, "{\"admitted\": false}");
@@ -185,6 +191,7 @@ final class ScriptedMaster implements Cluster {
                                         .with("id", id)
                                         .with("role", id.equals(leader) ? "leader" : "follower")
                                         .with("lag", 0)
+                                        .with("version", versions.getOrDefault(id, Build.VERSION))
                                         .with("silent_ms", quiet && id.equals(silent) ? 60_000 : 3))
                                 .toList()))
                 .toString();
@@ -210,7 +217,10 @@ final class ScriptedMaster implements Cluster {
                         agent.getValue().equals(name) && !agent.getKey().equals(restarting))
                 .map(agent -> {
                     String host = agent.getKey();
-                    Json one = Json.object().with("id", "id-of-" + host).with("hostname", host);
+                    Json one = Json.object()
+                            .with("id", "id-of-" + host)
+                            .with("hostname", host)
+                            .with("version", versions.getOrDefault(host, Build.VERSION));
                     boolean ordered = orders.contains("drain " + host);
                     return ordered
                             ? one.with(
@@ -223,7 +233,7 @@ final class ScriptedMaster implements Cluster {
                                                     looksAtRun > 0 && looksAtRun-- > 0
                                                             ? "[{\"text\":\"run 7\"}]"
                                                             : "[]"))
-                            : one.with("active", true);
+                            : one.with("active", true).with("connected", true);
                 })
                 .toList());
     }

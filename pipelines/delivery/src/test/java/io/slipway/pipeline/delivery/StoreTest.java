@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the store's Jenkinsfile and that of 0.3.0 in a real shell, with models of the programs. */
+/** Runs the store's Jenkinsfile and one with single steps in a real shell, with models of the programs. */
 class StoreTest {
     /** A program fails with CODE if its arguments contain FAILING. */
     private static final String PROGRAMS = """
@@ -81,7 +81,7 @@ class StoreTest {
 
     private List<String> pipeline(Map<String, Object> more) throws IOException {
         variables.putAll(more);
-        run(Path.of("src/test/resources/Jenkinsfile-0.3.0"));
+        run(Path.of("src/test/resources/Jenkinsfile.steps"));
         return calls("slipway");
     }
 

@@ -1,12 +1,5 @@
 package io.slipway.pipeline.timeseries;
 
-import io.slipway.pipeline.timeseries.cassandra.Cassandra;
-import io.slipway.pipeline.timeseries.cassandra.Keyspace;
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
-import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.settings.SettingsException;
 import io.slipway.runtime.time.Retry;
@@ -129,22 +122,6 @@ final class Program {
             }
         }
         return null;
-    }
-
-    /**
-     * Waits for the store; null after SIGTERM. After an upgrade a program can restart while the schema program of the
-     * earlier release runs on, so each adds missing tables to an existing keyspace.
-     */
-    @Nullable
-    PointStore openStore(Cassandra cassandra, StoreAddress address, ProgramStatus status) {
-        return retry(
-                () -> {
-                    Keyspace keyspace = cassandra.keyspace(address);
-                    var migrator = new Migrator(keyspace, 1, StorageFormat.ROWS);
-                    return closeAtEnd(PointStore.open(keyspace, migrator::migrate));
-                },
-                StoreException.class,
-                status);
     }
 
     private void closeAll() {

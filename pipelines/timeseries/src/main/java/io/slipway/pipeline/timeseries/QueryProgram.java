@@ -2,8 +2,8 @@ package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.aggregation.Allowance;
 import io.slipway.pipeline.timeseries.cassandra.Cassandra;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.metrics.MetricsApi;
@@ -53,8 +53,9 @@ public final class QueryProgram {
                 queries,
                 metrics.before(request -> respond(api.get(), request, status))));
         Cassandra cassandra = program.closeAtEnd(new Cassandra());
-        StoreAddress storeAddress = program.retry(() -> placement.store(cassandra), StoreException.class, status);
-        PointStore store = storeAddress == null ? null : program.openStore(cassandra, storeAddress, status);
+        Keyspace keyspace =
+                program.retry(() -> cassandra.keyspace(placement.store(cassandra)), StoreException.class, status);
+        PointStore store = keyspace == null ? null : Migration.await(program, keyspace, status);
         if (store != null) {
             Path folder = Path.of(System.getProperty("java.io.tmpdir"));
             api.set(program.closeAtEnd(new DataApi(

@@ -6,14 +6,10 @@ import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.ClusterPipelines;
 import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.installations.Registration;
-import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
-import io.slipway.pipeline.timeseries.kafka.TopicAddress;
-import io.slipway.pipeline.timeseries.kafka.Topics;
 import io.slipway.pipeline.timeseries.metrics.MetricsApi;
 import io.slipway.pipeline.timeseries.retention.Expiry;
 import io.slipway.pipeline.timeseries.retention.RetentionRules;
@@ -28,20 +24,24 @@ import io.slipway.pipeline.timeseries.watch.LossWatch;
 import io.slipway.pipeline.timeseries.watch.TopicWatch;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Retry;
+import io.slipway.universe.discovery.health.HealthServer;
+import io.slipway.universe.discovery.operation.OperationServer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The program that creates the keyspace and its tables. It keeps running afterwards to report its status, watches
- * the topic, compacts, and removes points that are older than their retention.
+ * The program that creates or migrates the keyspace. It keeps running afterwards to report its status, watches the
+ * topic, compacts, and removes points that are older than their retention.
  */
 public final class SchemaProgram {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaProgram.class);
@@ -62,6 +62,7 @@ public final class SchemaProgram {
     private final ClusterPipelines cluster = new ClusterPipelines(System.getenv());
     private volatile StoreAddress store;
     private volatile Migrator.@Nullable Outcome outcome;
+    private volatile List<String> migrationWarnings = List.of();
     private volatile List<String> retentionWarnings = List.of();
 
     private SchemaProgram(Program program, Settings settings) {
@@ -74,7 +75,7 @@ public final class SchemaProgram {
                 placement, Set.copyOf(settings.list("KAFKA_TOPIC")), settings.text("RETENTION", ""), System.getenv());
         watch = new TopicWatch(settings, placement.name(), System.getenv(), InstantSource.system());
         losses = new LossWatch(settings, placement.name());
-        keeper = new StorageKeeper(settings, placement);
+        keeper = new StorageKeeper(settings);
     }
 
     public static void main(String[] arguments) {
@@ -93,53 +94,41 @@ public final class SchemaProgram {
 
         program.closeAtEnd(WebServer.start(address, status, this::counters, metrics.before(this::respond)));
         if (questionsPort != address.port()) {
-            var plan = new ConvertPlan(keeper, () -> registration.others(store, keeper.store()), System.getenv());
-            program.closeAtEnd(plan.listen(address.host(), questionsPort, status, this::warnings));
+            program.closeAtEnd(serveWarnings(address.host(), questionsPort));
         }
         Cassandra cassandra = program.closeAtEnd(new Cassandra());
-        Keyspace keyspace = program.retry(
-                () -> cassandra.keyspace(registration.choose(cassandra, () -> topicWasRead(settings))),
-                StoreException.class,
-                status);
+        Keyspace keyspace =
+                program.retry(() -> cassandra.keyspace(placement.choose(cassandra)), StoreException.class, status);
         Integer copies =
                 program.retry(() -> replicas > 0 ? replicas : cluster.copies(app), StoreException.class, status);
-        StorageFormat format =
-                keyspace == null ? null : program.retry(() -> format(keyspace), StoreException.class, status);
-        if (keyspace == null || copies == null || format == null) {
+        if (keyspace == null || copies == null) {
             return;
         }
         store = keyspace.address();
-        Migrator.Outcome done = migrate(new Migrator(keyspace, copies, format), keyspace);
+        Migrator.Outcome done = migrate(new Migrator(keyspace, copies), keyspace);
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
-            maintain(done, cassandra, keyspace);
+            maintain(done, keyspace);
             program.awaitStop();
         }
     }
 
-    /** A keyspace with tables keeps its format, so its programs start without an answer from the masters. */
-    private StorageFormat format(Keyspace keyspace) {
-        return keeper.format(() -> keyspace.tables().contains("tags") ? 0 : cluster.formatLevel());
-    }
-
-    private boolean topicWasRead(Settings settings) {
-        TopicAddress address = TopicAddress.from(settings, settings.text("KAFKA_BOOTSTRAP_SERVERS", ""));
-        String app = settings.text("KAFKA_APP", "");
-        String problem = "no broker is ready to tell whether an earlier installation has read topic " + address.topic()
-                + "; start Kafka, or set the option cassandra.keyspace";
-        if (app.isEmpty() && address.servers().isEmpty()) {
-            throw new IllegalStateException(problem);
-        }
-        try (var topics = new Topics(app.isEmpty() ? address : address.at(cluster.brokers(app)))) {
-            return topics.wereUsed();
-        } catch (StoreException | IllegalStateException | KafkaUnavailableException e) {
-            throw new StoreException(StoreException.Kind.RETRY, problem + " (" + e.getMessage() + ")", e);
-        }
+    /** The leader asks at a port without a login. */
+    private AutoCloseable serveWarnings(String host, int port) {
+        Map<String, String> environment = System.getenv();
+        HealthServer server = HealthServer.start(host, port, () -> Optional.ofNullable(status.unhealthy()));
+        OperationServer.serve(
+                server,
+                environment,
+                environment.getOrDefault("MARATHON_APP_ID", ""),
+                Integer.parseInt(environment.getOrDefault("SLIPWAY_INSTANCE_INDEX", "0")),
+                Map.of("show-warnings", (values, progress) -> warnings()));
+        return server;
     }
 
     private Response respond(Request request) {
         return switch (request.path()) {
-            case "/storage" -> keeper.report();
+            case "/storage" -> outcome == null ? Response.error(503, String.valueOf(status.error())) : keeper.report();
             case "/questions/show-warnings" -> Response.json(200, Map.of("yes", true, "reason", warnings()));
             default -> Response.error(404, "unknown path " + request.path());
         };
@@ -148,18 +137,20 @@ public final class SchemaProgram {
     /** The answer to the leader's question for the list of problems. */
     private String warnings() {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        Stream.of(watch.warnings(), retentionWarnings, keeper.warnings(), losses.warnings())
+        Stream.of(migrationWarnings, watch.warnings(), retentionWarnings, keeper.warnings(), losses.warnings())
                 .flatMap(List::stream)
                 .forEach(report.putArray("warnings")::add);
         return report.toString();
     }
 
     /** The lasting work on the keyspace. */
-    private void maintain(Migrator.Outcome migrated, Cassandra cassandra, Keyspace keyspace) {
-        PointStore points = program.openStore(cassandra, store, status);
-        if (points == null || program.retry(() -> keeper.prepare(points), StoreException.class, status) == null) {
+    private void maintain(Migrator.Outcome migrated, Keyspace keyspace) {
+        PointStore points = Migration.await(program, keyspace, status);
+        if (points == null) {
             return;
         }
+        keeper.use(points);
+        migrationWarnings = List.of();
         outcome = migrated;
         status.done();
         Daemons.start("upkeep", () -> keeper.run(program));
@@ -205,20 +196,19 @@ public final class SchemaProgram {
     }
 
     private Migrator.@Nullable Outcome migrate(Migrator migrator, Keyspace keyspace) {
+        var migration = new Migration(
+                program, keyspace, status, () -> registration.record(store, keyspace.installations()), this::show);
         Retry.Attempts attempts = program.attempts();
         while (!program.isStopping()) {
             try {
-                Migrator.Outcome done = program.retry(
-                        () -> migrator.migrate(
-                                () -> registration.record(store, keyspace.installations()),
-                                cql -> status.waiting("creating the tables of keyspace " + store.keyspace())),
-                        StoreException.class,
-                        status);
+                Migrator.Outcome done = program.retry(() -> migrator.migrate(migration), StoreException.class, status);
                 if (done != null) {
                     return done;
                 }
                 status.waiting("waiting for the lease of another migrator");
                 program.pause(LEASE_RETRY_INTERVAL);
+            } catch (CancellationException stopped) {
+                break;
             } catch (RuntimeException e) {
                 if (attempts.count() == MAX_ATTEMPTS) {
                     status.failed(String.valueOf(e.getMessage()));
@@ -230,6 +220,13 @@ public final class SchemaProgram {
             }
         }
         return null;
+    }
+
+    /** It is healthy meanwhile: a conversion can take longer than a start may, and only healthy tasks are asked. */
+    private void show(String migration) {
+        migrationWarnings = List.of(migration);
+        status.running();
+        status.setError(migration);
     }
 
     private Map<String, @Nullable Object> counters() {

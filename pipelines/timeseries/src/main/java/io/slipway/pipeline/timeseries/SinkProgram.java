@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.cassandra.Cassandra;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.kafka.DeadLetters;
@@ -63,9 +63,9 @@ public final class SinkProgram {
         program.closeAtEnd(WebServer.start(
                 address, status, this::countersWithLag, metrics.before(request -> respond(request, topicAddress))));
         Cassandra cassandra = program.closeAtEnd(new Cassandra());
-        // Before the topics are created, which would look like those of an earlier installation.
-        StoreAddress storeAddress = program.retry(() -> placement.store(cassandra), StoreException.class, status);
-        if (storeAddress == null) {
+        Keyspace keyspace =
+                program.retry(() -> cassandra.keyspace(placement.store(cassandra)), StoreException.class, status);
+        if (keyspace == null) {
             return;
         }
         Topics topics = program.retry(() -> created(topicAddress), KafkaUnavailableException.class, status);
@@ -73,12 +73,12 @@ public final class SinkProgram {
             return;
         }
         program.closeAtEnd(topics);
-        PointStore store = program.openStore(cassandra, storeAddress, status);
+        PointStore store = Migration.await(program, keyspace, status);
         if (store == null) {
             return;
         }
         String group = givenGroup.isEmpty()
-                ? program.retry(() -> placement.group(cassandra.keyspace(storeAddress)), StoreException.class, status)
+                ? program.retry(() -> placement.group(keyspace), StoreException.class, status)
                 : givenGroup;
         if (group == null) {
             return;

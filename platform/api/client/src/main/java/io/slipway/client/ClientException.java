@@ -2,7 +2,6 @@ package io.slipway.client;
 
 import io.slipway.client.json.Json;
 import io.slipway.runtime.codes.ErrorCode;
-import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.codes.RefusedField;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -73,8 +72,7 @@ public final class ClientException extends RuntimeException {
             case REFUSED -> {
                 Json marathon = body.at("data", "marathonError");
                 Json fields = marathon.isMissing() ? body : marathon;
-                yield FixedWording.error(status, String.valueOf(getMessage()))
-                        .orElse(ErrorCode.of(status, name -> fields.get(name).isArray()));
+                yield ErrorCode.of(status, name -> fields.get(name).isArray());
             }
         };
         String own = body.get("code").text("");
@@ -88,14 +86,12 @@ public final class ClientException extends RuntimeException {
 
     /** The fields that a policy has refused; empty for other errors. */
     public List<RefusedField> refusedFields() {
-        return body.get("refused").isMissing()
-                ? FixedWording.refusedFields(String.valueOf(getMessage()))
-                : body.get("refused").items().stream()
-                        .map(one -> new RefusedField(
-                                one.get("id").text(""),
-                                one.get("field").text(""),
-                                one.get("wish").text("")))
-                        .toList();
+        return body.get("refused").items().stream()
+                .map(one -> new RefusedField(
+                        one.get("id").text(""),
+                        one.get("field").text(""),
+                        one.get("wish").text("")))
+                .toList();
     }
 
     /** The HTTP status; 0 if there was no response. */

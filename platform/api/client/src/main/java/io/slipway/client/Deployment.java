@@ -40,7 +40,7 @@ public record Deployment(Json json) {
 
     /** The {@link #reasons} with their codes. */
     public List<Wait> waitReasons() {
-        return Wait.in(json, reasons());
+        return Wait.in(json);
     }
 
     /** Whether it waits for a task that has not passed its readiness check. */

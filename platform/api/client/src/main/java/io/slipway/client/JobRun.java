@@ -33,9 +33,9 @@ public record JobRun(Json json) {
         return json.get("completedAt").text("");
     }
 
-    /** Why it has not been launched yet; empty if it has, or if the masters are of release 0.3.0 or earlier. */
+    /** Why it has not been launched yet; empty if it has. */
     public List<Wait> waitReasons() {
-        return Wait.in(json, List.of());
+        return Wait.in(json);
     }
 
     /** Why it waits, failed or was skipped; may be empty. */

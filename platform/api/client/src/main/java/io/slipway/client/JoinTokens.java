@@ -30,12 +30,12 @@ public final class JoinTokens {
         return new JoinToken(api.send("POST", PATH, name.isPresent() ? body.with("name", name.get()) : body));
     }
 
-    /** Creates a token for several agents. It needs format level 3. */
+    /** Creates a token for several agents. */
     public JoinToken create(ReusableToken token) {
         return new JoinToken(api.send("POST", "/system/v1/reusable-join-tokens", token.json()));
     }
 
-    /** The agents that joined with reusable tokens; none in a cluster without TLS, or before 0.3.0. */
+    /** The agents that joined with reusable tokens; none in a cluster without TLS. */
     public List<Machine> machines() {
         try {
             return api.get("/system/v1/machines").get("machines").items().stream()

@@ -105,7 +105,7 @@ public final class Logs {
     /**
      * Output that could not be searched.
      *
-     * @param cause {@code deleted}, {@code time-limit}, {@code unreadable}, {@code unreachable} or {@code old-agent}
+     * @param cause {@code deleted}, {@code time-limit}, {@code unreadable} or {@code unreachable}
      */
     public record Gap(String node, String cause, String message) {}
 

@@ -62,17 +62,14 @@ public final class Masters {
                 .body();
     }
 
-    /** The format level of the log; empty if the leader runs 0.1.0, which has no levels. */
+    /** The format level of the log. */
+    public LogFormat logFormat() {
+        return LogFormat.of(api.get(FORMAT));
+    }
+
+    /** The {@link #logFormat}; never empty. */
     public Optional<LogFormat> format() {
-        try {
-            return Optional.of(LogFormat.of(api.get(FORMAT)));
-        } catch (ClientException e) {
-            // 0.1.0 tells only admins that a path does not exist.
-            if (e.status() == 404 || e.status() == 403) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return Optional.of(logFormat());
     }
 
     /**
@@ -84,7 +81,7 @@ public final class Masters {
         return LogFormat.of(api.send("POST", FORMAT + "/finalize", Json.object()));
     }
 
-    /** Whether the log is encrypted. Masters before 0.4.0 answer with 404 or 403. */
+    /** Whether the log is encrypted. */
     public LogEncryption encryption() {
         return LogEncryption.of(api.get(ENCRYPTION));
     }
@@ -93,7 +90,7 @@ public final class Masters {
      * Encrypts the log with the newest key of the masters. They drop their earlier files in the following seconds, as
      * {@link #encryption} shows. Can be repeated.
      *
-     * @throws ClientException if a master lacks the key or does not respond, or an upgrade is not finalized
+     * @throws ClientException if a master lacks the key or does not respond
      */
     public LogEncryption encrypt() {
         return LogEncryption.of(api.send("POST", ENCRYPTION, Json.object()));

@@ -36,9 +36,9 @@ public record Node(Json json) {
         return json.get("active").flag(false);
     }
 
-    /** Whether the agent is connected, even if an operator has deactivated it. Older masters do not report this. */
+    /** Whether the agent is connected, even if an operator has deactivated it. */
     public boolean connected() {
-        return json.get("connected").flag(active());
+        return json.get("connected").flag(false);
     }
 
     /**

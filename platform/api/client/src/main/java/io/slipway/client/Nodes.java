@@ -73,7 +73,7 @@ public final class Nodes {
     }
 
     /**
-     * The same, but builds and runs of jobs may finish first. Masters before 0.4.0 do not wait for them.
+     * The same, but builds and runs of jobs may finish first.
      *
      * @param finishLimit after this time they are stopped; zero treats them like other tasks
      */
@@ -106,10 +106,7 @@ public final class Nodes {
         operate("REACTIVATE_AGENT", "reactivate_agent", agent(agentId));
     }
 
-    /**
-     * Announces a restart of an agent's process, so that its tasks are not replaced if that is slow. Masters before
-     * 0.3.0 refuse it.
-     */
+    /** Announces a restart of an agent's process, so that its tasks are not replaced if that is slow. */
     public void announceRestart(String agentId) {
         operate("AWAIT_AGENT", "await_agent", agent(agentId));
     }

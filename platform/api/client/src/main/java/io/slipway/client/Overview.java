@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The states of apps and pods in the words that the web UI shows too. A cluster that is too old for that has none. */
+/** The states of apps and pods in the words that the web UI shows too. */
 public final class Overview {
     private static final String PATH = "/slipway/v1/overview";
 
@@ -42,12 +42,11 @@ public final class Overview {
     /** The number of all apps, and of their running tasks. */
     public record Counts(long apps, long tasksRunning) {}
 
-    /** Much cheaper than the list of apps. */
+    /** Much cheaper than the list of apps; never empty. */
     public Optional<Counts> counts() {
-        return Optional.of(read(PATH + "/counts"))
-                .filter(Json::isObject)
-                .map(json -> new Counts(
-                        json.get("apps").number(0), json.get("tasksRunning").number(0)));
+        Json json = api.get(PATH + "/counts");
+        return Optional.of(
+                new Counts(json.get("apps").number(0), json.get("tasksRunning").number(0)));
     }
 
     /** All apps and pods that the user may see, by id. */
@@ -59,9 +58,14 @@ public final class Overview {
 
     /** Empty if the user sees none with this id. */
     public Optional<Service> service(String id) {
-        return Optional.of(read(Paths.below(PATH + "/services", id)))
-                .filter(Json::isObject)
-                .map(Service::new);
+        try {
+            return Optional.of(new Service(api.get(Paths.below(PATH + "/services", id))));
+        } catch (ClientException e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** The state of each node by its id, such as {@code active} or {@code disconnected}. */
@@ -83,22 +87,10 @@ public final class Overview {
         List<Json> rows = new ArrayList<>();
         String after = "";
         do {
-            Json page = read(PATH + "/" + list + "&limit=200&after=" + Paths.value(after));
+            Json page = api.get(PATH + "/" + list + "&limit=200&after=" + Paths.value(after));
             rows.addAll(page.get("items").items());
             after = page.get("next").text("");
         } while (!after.isEmpty());
         return rows;
-    }
-
-    /** With logins, an older cluster refuses a path that it does not know. */
-    private Json read(String path) {
-        try {
-            return api.get(path);
-        } catch (ClientException e) {
-            if (e.status() == 404 || e.status() == 403) {
-                return Json.MISSING;
-            }
-            throw e;
-        }
     }
 }

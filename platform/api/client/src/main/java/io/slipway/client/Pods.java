@@ -16,16 +16,9 @@ public final class Pods {
         this.api = api;
     }
 
-    /** All pods with their instances. Earlier versions of the scheduler have none. */
+    /** All pods with their instances. */
     public List<Pod> list() {
-        try {
-            return api.get(PODS + "/::status").items().stream().map(Pod::new).toList();
-        } catch (ClientException e) {
-            if (e.status() == 404 || e.status() == 501) {
-                return List.of();
-            }
-            throw e;
-        }
+        return api.get(PODS + "/::status").items().stream().map(Pod::new).toList();
     }
 
     /** The pod with this id; empty if it does not exist. */
@@ -43,9 +36,9 @@ public final class Pods {
             Json status = api.get(Paths.below(PODS, id) + "::status?embed=tasks");
             Map<String, Json> fields = new LinkedHashMap<>(status.get("spec").fields());
             fields.putAll(status.get("progress").fields());
-            return Optional.of(new App(Json.object(fields))).filter(App::isPod);
+            return Optional.of(new App(Json.object(fields)));
         } catch (ClientException e) {
-            if (e.status() == 404 || e.status() == 501) {
+            if (e.status() == 404) {
                 return Optional.empty();
             }
             throw e;

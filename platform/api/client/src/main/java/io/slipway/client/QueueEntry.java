@@ -51,7 +51,7 @@ public record QueueEntry(Json json) {
 
     /** The {@link #reasons} with their codes. */
     public List<Wait> waitReasons() {
-        return Wait.in(json, reasons());
+        return Wait.in(json);
     }
 
     /**

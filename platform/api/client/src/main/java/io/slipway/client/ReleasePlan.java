@@ -1,8 +1,6 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
-import io.slipway.runtime.codes.FixedWording;
-import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
 import java.util.List;
 
@@ -21,7 +19,7 @@ public record ReleasePlan(Json json) {
      */
     public record AppChange(String id, String action, List<String> reasons, Json before, Json after) {}
 
-    /** One for each app and pod. Empty if the masters are of release 0.2.0 or earlier, or the request was repeated. */
+    /** One for each app and pod. Empty if the request was repeated. */
     public List<AppChange> changes() {
         return json.get("changes").items().stream()
                 .map(one -> new AppChange(
@@ -49,27 +47,16 @@ public record ReleasePlan(Json json) {
         public boolean is(WarningCode wanted) {
             return code.equals(wanted.text());
         }
-
-        /** Reads a warning of masters of release 0.3.0 or earlier. */
-        public static CodedWarning ofOlderMasters(String message) {
-            Warning read = FixedWording.warning(message);
-            return new CodedWarning(read.code().text(), message, read.app(), read.subject());
-        }
     }
 
-    /**
-     * The warnings about the definitions, which the client's listener gets too, and then the {@link #warnings}. Masters
-     * of release 0.3.0 or earlier only have the latter here.
-     */
+    /** The warnings about the definitions, which the client's listener gets too, and then the {@link #warnings}. */
     public List<CodedWarning> codedWarnings() {
-        return json.get("codedWarnings").isMissing()
-                ? warnings().stream().map(CodedWarning::ofOlderMasters).toList()
-                : json.get("codedWarnings").items().stream()
-                        .map(one -> new CodedWarning(
-                                one.get("code").text(""),
-                                one.get("message").text(""),
-                                one.get("app").text(""),
-                                one.get("subject").text("")))
-                        .toList();
+        return json.get("codedWarnings").items().stream()
+                .map(one -> new CodedWarning(
+                        one.get("code").text(""),
+                        one.get("message").text(""),
+                        one.get("app").text(""),
+                        one.get("subject").text("")))
+                .toList();
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public record ReleasePolicy(
         String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning, Json staging) {
-    /** They are sent in the query, where earlier clusters ignore them without a warning. */
+    /** They are sent in the query. */
     private static final String PARAMETERS = "parameters";
 
     /** With the usual steps and checks of its strategy. */

@@ -22,25 +22,17 @@ public final class Releases {
      * @param retry called after each attempt without a response: whether to retry
      */
     public Release begin(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
-        checkJobs(definitions, policy, retry);
         Json body = policy.json().with("apps", Json.array(definitions));
         return new Release(api.change("POST", RELEASES + "?force=" + force + policy.parameters(), body, retry));
     }
 
     /** What {@link #begin} would change. Its JSON also has the steps of a {@link Deployment}. Nothing is changed. */
     public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
-        Json answer = api.change(
+        return new ReleasePlan(api.change(
                 "POST",
                 RELEASES + "?dryRun=true&force=true" + policy.parameters(),
                 policy.json().with("apps", Json.array(definitions)),
-                retry);
-        if (!policy.jobs().isEmpty() && !answer.get("runsJobs").flag(false)) {
-            throw ClientException.refused(
-                    409,
-                    "this cluster cannot run jobs in a release, so nothing was changed; upgrade it first",
-                    Json.MISSING);
-        }
-        return new ReleasePlan(answer);
+                retry));
     }
 
     /** As {@link #preview}, also for viewers. It does not find out whether a tag means another image now. */
@@ -55,17 +47,6 @@ public final class Releases {
     public List<List<Deployment.Action>> plan(List<Json> definitions) {
         Json body = Json.object().with("apps", Json.array(definitions));
         return new Deployment(api.send("POST", RELEASES + "?dryRun=true&force=true", body)).steps();
-    }
-
-    /**
-     * Lets the cluster check the jobs of a release, if it has any. Changes nothing.
-     *
-     * @throws ClientException if they are refused, or if the cluster is so old that it would release without them
-     */
-    public void checkJobs(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
-        if (!policy.jobs().isEmpty()) {
-            ReleasePlan unused = preview(definitions, policy, retry);
-        }
     }
 
     /** As {@link Groups#planRollback(String, String, boolean)}, for one app or pod. Changes nothing. */

@@ -46,7 +46,7 @@ public record ReusableToken(Json json) {
         return new ReusableToken(json.with("forget_after", span));
     }
 
-    /** The release that its machines install, such as {@code 0.3.0}. */
+    /** The release that its machines install, such as {@code 0.5.0}. */
     public ReusableToken withRelease(String release) {
         return new ReusableToken(json.with("release", release));
     }

@@ -66,7 +66,7 @@ public final class Secrets {
         api.send("DELETE", Paths.below(STORE, path) + (force ? "?force=true" : ""), Json.MISSING);
     }
 
-    /** The versions and users of a secret; empty if it does not exist, or the masters are of release 0.1.0. */
+    /** The versions and users of a secret; empty if it does not exist. */
     public Optional<Secret> describe(String path) {
         String wanted = path.replaceAll("^/+|/+$", "");
         return describeAll(path).stream()
@@ -74,7 +74,7 @@ public final class Secrets {
                 .findFirst();
     }
 
-    /** The versions and users of the secrets at and below a path; empty if the masters are of release 0.1.0. */
+    /** The versions and users of the secrets at and below a path. */
     public List<Secret> describeAll(String path) {
         return api.get(Paths.below(STORE, path) + "?list=true&details=true").get("secrets").items().stream()
                 .map(Secret::new)

@@ -185,7 +185,7 @@ public final class SlipwayClient {
         return new Capacity(api);
     }
 
-    /** Everything that needs a person. A cluster of 0.1.0 answers with status 404. */
+    /** Everything that needs a person. */
     public ProblemReport problems() {
         return new ProblemReport(api.get("/slipway/v1/problems"));
     }

@@ -23,11 +23,6 @@ public final class Volumes {
             return json.get("volumes").items().stream().map(Volume::new).toList();
         }
 
-        /** Whether the cluster can have named volumes. */
-        public boolean hasNames() {
-            return json.get("named").flag(false);
-        }
-
         /** Those that have not ended. */
         public List<Progress> transfers() {
             return json.get("transfers").items().stream().map(Progress::new).toList();

@@ -21,8 +21,7 @@ class CodesTest {
             409 | no                        | {'deployments':[]}                             | locked
             409 | no                        | {'data':{'marathonError':{'deployments':[]}}}  | locked
             422 | no                        | {'details':[]}                                 | invalid-definition
-            403 | see slipway policy allow  | {}                                             | policy-refused
-            404 | there is no agent with it | {}                                             | agent-unknown
+            403 | no                        | {'refused':[]}                                 | policy-refused
             418 | no                        | {}                                             | bad-request
             507 | no                        | {}                                             | internal
             """)
@@ -39,26 +38,20 @@ class CodesTest {
     }
 
     @Test
-    void refusedFieldsComeFromTheBodyOrFromTheWordsOfOlderMasters() {
-        String older =
-                "the policy of /a refuses user, which wants root; networks[0], which wants the host. An admin allows that";
+    void refusedFieldsComeFromTheBody() {
         Json body = json("{'refused':[{'id':'/a','field':'user','wish':'root'}]}");
 
         assertThat(ClientException.refused(403, "reworded", body).refusedFields())
                 .containsExactly(new RefusedField("/a", "user", "root"));
-        assertThat(ClientException.refused(403, older, Json.MISSING).refusedFields())
-                .containsExactly(
-                        new RefusedField("/a", "user", "root"), new RefusedField("/a", "networks[0]", "the host"));
     }
 
     @Test
-    void reasonsAndWarningsOfOlderMastersGetCodes() {
+    void reasonsAndWarningsHaveCodes() {
         assertThat(new QueueEntry(json("{'reasonsInWords':['a'],'waitReasons':[{'code':'cpus','message':'a'}]}"))
                         .waitReasons())
                 .containsExactly(new Wait("cpus", "a"));
-        assertThat(new QueueEntry(json("{'reasonsInWords':['a']}")).waitReasons())
-                .containsExactly(new Wait("other", "a"));
-        assertThat(new ReleasePlan(json("{'warnings':['no edge routes h to /a: edge is not installed']}"))
+
+        assertThat(new ReleasePlan(json("{'codedWarnings':[{'code':'edge-missing','message':'in any words'}]}"))
                         .codedWarnings())
                 .extracting(ReleasePlan.CodedWarning::code)
                 .containsExactly("edge-missing");

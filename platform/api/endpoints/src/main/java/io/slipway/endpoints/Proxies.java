@@ -3,7 +3,6 @@ package io.slipway.endpoints;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.codes.FaultCode;
-import io.slipway.runtime.codes.FixedWording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +83,7 @@ public final class Proxies {
      *
      * @param app whose route it leaves out; empty for a fault of the load balancer itself
      * @param critical whether it cannot apply its configuration
-     * @param code the text of a {@link FaultCode}; earlier releases of edge send neither it nor the rest
+     * @param code the text of a {@link FaultCode}
      * @param service the one that does not get the claim
      * @param claim the host with its path, or the port, that is taken or lacks a certificate
      */
@@ -95,21 +94,6 @@ public final class Proxies {
             Optional<String> code,
             Optional<String> service,
             Optional<String> claim) {
-        /** Reads the fields from the sentence if there is no code. */
-        public Fault {
-            if (code.isEmpty()) {
-                FixedWording.EdgeFault read = FixedWording.edgeFault(reason);
-                code = Optional.of(read.code().text());
-                service = Optional.of(read.service());
-                claim = Optional.of(read.claim());
-            }
-        }
-
-        /** As earlier releases of edge report it. */
-        public Fault(String app, String reason, boolean critical) {
-            this(app, reason, critical, Optional.empty(), Optional.empty(), Optional.empty());
-        }
-
         /** Whether it has this code and is about this claim. */
         public boolean is(FaultCode kind, String about) {
             return code.equals(Optional.of(kind.text())) && claim.equals(Optional.of(about));

@@ -32,18 +32,10 @@ public record Additions(Client client, Group root) {
 
         /** Recognises it by the headers of its request. */
         public static Client of(Function<String, Optional<String>> headers) {
-            // The client of 0.1.0 has no header, but unlike Marathon's it sends a key with each change.
-            if (headers.apply(HEADER).filter("all"::equals).isPresent()
-                    || (isJava(headers) && headers.apply("Idempotency-Key").isPresent())) {
+            if (headers.apply(HEADER).filter("all"::equals).isPresent()) {
                 return AWARE;
             }
             return headers.apply("User-Agent").orElse("").startsWith("python-requests/") ? STRICT : UNKNOWN;
-        }
-
-        /** Whether one of the JDK's HTTP clients sent it, which the command and the Java client of 0.1.0 use. */
-        public static boolean isJava(Function<String, Optional<String>> headers) {
-            String program = headers.apply("User-Agent").orElse("");
-            return program.startsWith("Java/") || program.startsWith("Java-http-client/");
         }
     }
 

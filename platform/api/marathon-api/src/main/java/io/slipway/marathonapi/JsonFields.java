@@ -395,6 +395,13 @@ final class JsonFields {
                         name,
                         "is of the short form, and the API would leave the app open without it;"
                                 + " use 'slipway deploy', or the label " + PROTECTIONS.get(name));
+            } else if (name.equals("volumes")
+                    && "App".equals(object)
+                    && !node.path(name).isEmpty()) {
+                wrong(
+                        name,
+                        "is of the short form, and the API would run the app without its volumes;"
+                                + " use 'slipway deploy', or container.volumes");
             } else if (!known.contains(name)) {
                 findings.unknown(UnknownField.of(path, name, known));
             }

@@ -10,9 +10,6 @@ import java.util.regex.Pattern;
  * @param shared whether the task may write while others do
  */
 public record NamedVolume(String name, long size, boolean shared) {
-    /** The format level of named volumes, and of all that the masters record about volumes besides their places. */
-    public static final int LEVEL = 3;
-
     /** What {@link #isValid} expects, for messages. */
     public static final String RULE =
             "expected a name of up to 100 letters, digits and _.-, such as uploads or /shop/uploads";

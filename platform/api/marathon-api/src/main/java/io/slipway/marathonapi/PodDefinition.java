@@ -1,7 +1,6 @@
 package io.slipway.marathonapi;
 
 import io.slipway.resources.Resources;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +58,9 @@ public record PodDefinition(
         Shared shared,
         Scheduling scheduling,
 
-        @Since(level = 2, feature = "autoscaling a pod") @Nullable
-        Autoscale autoscale,
+        @Nullable Autoscale autoscale,
 
-        @Since(level = 2, feature = "a dependency of a pod") List<PathId> dependencies,
+        List<PathId> dependencies,
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {
@@ -110,7 +108,6 @@ public record PodDefinition(
         }
 
         /** A volume that has a name in a group. */
-        @Since(level = NamedVolume.LEVEL, feature = "a named volume")
         record Named(String name, NamedVolume volume) implements PodVolume {}
 
         /** A file with a secret. */

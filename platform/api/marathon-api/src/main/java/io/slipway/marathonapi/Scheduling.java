@@ -3,7 +3,6 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.marathonapi.ValidationFailure.Violation;
-import io.slipway.runtime.format.Since;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -22,17 +21,15 @@ import java.util.stream.Stream;
  * @param disruptionPercent how many of its instances may be down for drains, rebalancing and preemption
  */
 public record Scheduling(
-        @Since(level = 2, feature = "a priority") OptionalInt priority,
+        OptionalInt priority,
 
-        @Since(level = 2, feature = "running on lent resources")
         boolean revocable,
 
-        @Since(level = 2, feature = "running on every node") boolean everyNode,
+        boolean everyNode,
 
-        @Since(level = 2, feature = "a placement preference")
         List<Preference> preferences,
 
-        @Since(level = 3, feature = "a disruption budget") OptionalInt disruptionPercent) {
+        OptionalInt disruptionPercent) {
     /** As in Marathon. */
     public static final Scheduling DEFAULT =
             new Scheduling(OptionalInt.empty(), false, false, List.of(), OptionalInt.empty());

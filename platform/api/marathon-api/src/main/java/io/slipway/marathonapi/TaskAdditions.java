@@ -3,7 +3,6 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.marathonapi.ValidationFailure.Violation;
-import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the {@code run} of a job. All three hold this record and pass it on to the launch, so a new field needs no change in
  * them. Defaults are not written.
  */
-public record TaskAdditions(
-        @Since(level = 2, feature = "a config file") List<ConfigFile> files,
-        @Since(level = 3, feature = "building images") boolean buildImages,
-        @Since(level = 4, feature = "the identity of tasks") Optional<Identity> identity) {
+public record TaskAdditions(List<ConfigFile> files, boolean buildImages, Optional<Identity> identity) {
 
     /**
      * The ID token that each task gets.

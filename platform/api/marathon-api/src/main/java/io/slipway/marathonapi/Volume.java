@@ -1,6 +1,5 @@
 package io.slipway.marathonapi;
 
-import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,6 @@ public sealed interface Volume {
             @Nullable String profileName,
             List<Constraint> constraints,
 
-            @Since(level = 2, feature = "a persistent volume at an absolute path")
             boolean absolute)
             implements Volume {
         /** Copies the list. The path identifies the data, so surplus slashes are removed from it. */
@@ -100,7 +98,6 @@ public sealed interface Volume {
     record Secret(String containerPath, String secret) implements Volume {}
 
     /** A volume that has a name in a group. */
-    @Since(level = NamedVolume.LEVEL, feature = "a named volume")
     record Named(String containerPath, boolean readOnly, NamedVolume volume) implements Volume {
         /** Whether the task writes to it, and expects to be the only one. */
         public boolean isExclusive() {

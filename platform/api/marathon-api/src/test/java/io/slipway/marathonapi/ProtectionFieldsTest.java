@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.json.Json;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,16 @@ class ProtectionFieldsTest {
                         failure -> assertThat(failure.violations())
                                 .anyMatch(one -> one.message().contains("would leave the app open")));
         assertThat(read(field).unknown()).hasSize(1);
+    }
+
+    @Test
+    void theApiDoesNotIgnoreVolumes() {
+        assertThatThrownBy(() -> read("'volumes':['data:/data']"))
+                .isInstanceOfSatisfying(
+                        ValidationFailure.class,
+                        failure -> assertThat(failure.violations())
+                                .anyMatch(one -> one.message().contains("container.volumes")));
+        assertThat(read("'volumes':[]").unknown()).hasSize(1);
     }
 
     private static AppRequests read(String fields) {

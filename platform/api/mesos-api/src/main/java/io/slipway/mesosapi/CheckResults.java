@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The latest results of a task's {@link CheckInfo} and {@link ReadinessInfo}. An agent sends them with every status
- * update of such a task. Agents of earlier versions run neither, so a task without results counts as ready.
+ * update of such a task. A task without results counts as ready.
  *
  * @param check null for a task without a check
  * @param readiness null for a task without a readiness check

@@ -1,6 +1,5 @@
 package io.slipway.mesosapi;
 
-import io.slipway.resources.Attributes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The master's order to keep a task apart from those of other users. It is a label of the task, so masters and
- * checkpoints of earlier releases keep it. The master replaces or removes the one that a framework sends.
+ * The master's order to keep a task apart from those of other users. It is a label of the task, so checkpoints
+ * and new leaders keep it. The master replaces or removes the one that a framework sends.
  *
  * @param user as whom the task runs unless its command names a user; agents need no such account
  * @param uid of that user and of its group; the same on all agents
@@ -43,11 +42,6 @@ public record Confinement(String user, int uid, boolean lowPorts) {
         return text.matches() && !text.group(1).equals("root")
                 ? Optional.of(new Confinement(text.group(1), Integer.parseInt(text.group(2)), text.group(3) != null))
                 : Optional.empty();
-    }
-
-    /** Whether an agent with these attributes reads the label. One of an earlier release would run the task as root. */
-    public static boolean isKnownTo(Attributes agent) {
-        return agent.values().containsKey(ATTRIBUTE);
     }
 
     /** The task with this confinement instead of any other. */

@@ -19,10 +19,7 @@ final class NeededFeatures {
         return switch (feature) {
             case PROCESS_MOUNTS -> process && mounts(container, MountTemplate.Host.class);
             case PROCESS_VOLUMES -> process && mounts(container, MountTemplate.External.class);
-            case NAMED_VOLUMES -> mounts(container, MountTemplate.Named.class);
             case BUILD_IMAGES -> container.added().buildImages();
-            case TASK_IDENTITY -> container.added().identity().isPresent();
-            case CONFIG_FILES -> !container.added().files().isEmpty();
             case PROCESS_NETWORKS -> process && !template.spec().usesHostNetwork();
         };
     }

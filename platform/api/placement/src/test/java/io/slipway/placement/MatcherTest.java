@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.marathonapi.AppBuilder;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.ConfigFile;
 import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.Network;
 import io.slipway.marathonapi.PathId;
@@ -205,12 +204,5 @@ class MatcherTest {
                 port -> false,
                 new FreePorts(seed, Set.of()));
         return matcher.match();
-    }
-
-    @Test
-    void filesWaitForAnAgentThatKnowsThem() {
-        AppBuilder app = app().files(List.of(new ConfigFile("a", ConfigFile.Source.CONTENT, "", null, null)));
-        assertThat(taken(app, "*", FREE)).startsWith("agent host1 cannot give config files");
-        assertThat(match(app, null, FREE, 0, "config-files:yes")).isInstanceOf(Match.Fit.class);
     }
 }

@@ -29,13 +29,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Fetches whole class paths by Maven coordinates. Used by one job. */
 final class ClassPaths {
-    private static final Logger LOG = LoggerFactory.getLogger(ClassPaths.class);
-
     private final ArtifactCache cache;
     private final MavenRepositories maven;
     private final Downloads downloads;
@@ -58,51 +54,20 @@ final class ClassPaths {
         MavenUri uri = MavenUri.parse(item.uri());
         Destination destination = Destination.of(item, request.sandbox());
         Path folder = destination.folder(destination.path());
-        Set<String> taken = new HashSet<>();
-        if (uri.lock() == null) {
-            List<LockFile.Entry> wanted = resolve(uri).stream()
-                    .map(coordinate -> new LockFile.Entry(coordinate, null, 0))
-                    .toList();
-            place(wanted, obtain(wanted, false), folder, taken);
-        } else {
-            LockFile lock = lockFile(uri, request);
-            place(lock.entries(), obtain(lock.entries(), true), folder, taken);
-            addLaterLibraries(lock, folder, taken);
-        }
+        boolean locked = uri.lock() != null;
+        List<LockFile.Entry> wanted = locked ? withLaterLibraries(lockFile(uri, request)) : resolved(uri);
+        place(wanted, obtain(wanted, locked), folder);
         return folder;
     }
 
-    /**
-     * An earlier bundle lacks later libraries, and its apps must still start without internet access. So the
-     * distribution has all that a program cannot do without.
-     */
-    private void addLaterLibraries(LockFile lock, Path folder, Set<String> taken) {
-        List<LockFile.Entry> missing = ProgramLibraries.missingIn(lock, maven.bundledFolder());
-        if (missing.isEmpty()) {
-            return;
-        }
-        List<LockFile.Entry> foreign = new ArrayList<>();
-        for (LockFile.Entry entry : missing) {
-            Optional<Path> shipped = entry.coordinate().own()
-                    ? Optional.of(requireBundled(entry.coordinate()))
-                    : ProgramLibraries.shipped(entry, maven.bundledFolder());
-            shipped.ifPresentOrElse(
-                    file -> place(List.of(entry), List.of(copied(entry, file)), folder, taken),
-                    () -> foreign.add(entry));
-        }
-        DownloadLimits once = new DownloadLimits(limits.connect(), limits.stall(), 1, limits.backoff());
-        try {
-            place(foreign, new ClassPaths(cache, maven, downloads, once, job).obtain(foreign, true), folder, taken);
-        } catch (ArtifactException e) {
-            job.cancellation().check();
-            LOG.warn(
-                    "{} starts without the libraries that later releases have added: {}",
-                    lock.request(),
-                    e.getMessage());
-        }
+    private List<LockFile.Entry> withLaterLibraries(LockFile lock) {
+        List<LockFile.Entry> all = new ArrayList<>(lock.entries());
+        all.addAll(ProgramLibraries.missingIn(lock, maven.bundledFolder()));
+        return all;
     }
 
-    private void place(List<LockFile.Entry> wanted, List<StoredFile> files, Path folder, Set<String> taken) {
+    private void place(List<LockFile.Entry> wanted, List<StoredFile> files, Path folder) {
+        Set<String> taken = new HashSet<>();
         for (int i = 0; i < files.size(); i++) {
             Coordinate coordinate = wanted.get(i).coordinate();
             String name = coordinate.fileName();
@@ -116,9 +81,7 @@ final class ClassPaths {
 
     /** Resolves the class path and creates its lock file. */
     LockFile lock(MavenUri uri) {
-        List<LockFile.Entry> wanted = resolve(uri).stream()
-                .map(coordinate -> new LockFile.Entry(coordinate, null, 0))
-                .toList();
+        List<LockFile.Entry> wanted = resolved(uri);
         List<StoredFile> files = obtain(wanted, false);
         List<LockFile.Entry> entries = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
@@ -138,10 +101,12 @@ final class ClassPaths {
                 lock.entries().stream().filter(entry -> entry.sha256() != null).toList(), true);
     }
 
-    private List<Coordinate> resolve(MavenUri uri) {
+    private List<LockFile.Entry> resolved(MavenUri uri) {
         uri.roots().stream().filter(Coordinate::own).forEach(this::requireBundled);
         job.meter().doing("resolving " + uri);
-        return retrying(() -> maven.closure(uri, job.meter(), job.cancellation()));
+        return retrying(() -> maven.closure(uri, job.meter(), job.cancellation())).stream()
+                .map(coordinate -> new LockFile.Entry(coordinate, null, 0))
+                .toList();
     }
 
     private LockFile lockFile(MavenUri uri, FetchRequest request) {

@@ -364,18 +364,10 @@ class ClassPathFetchTest {
     }
 
     @Test
-    void earlierLockStartsWithoutLaterLibrariesThatCannotBeDownloaded() throws IOException {
-        restartAfterGaining(List.of(new LockFile.Entry(Coordinate.parse("org.example:absent:1"), "0".repeat(64), 1)));
-        assertThat(jars()).containsExactly("lib-2.0.jar", "logging-0.9.jar", "package-app-0.1.0.jar", "part-0.2.0.jar");
-    }
-
-    @Test
     void earlierLockGetsLaterLibrariesFromTheDistributionWithoutARepository() throws IOException {
         Files.writeString(
                 Files.createDirectories(folder.resolve("lib/programs")).resolve("shipped-1.jar"), "x");
-        restartAfterGaining(List.of(
-                new LockFile.Entry(Coordinate.parse("org.example:absent:1"), "0".repeat(64), 1),
-                new LockFile.Entry(Coordinate.parse("org.example:shipped:1"), Sha256.of("x"), 1)));
+        restartAfterGaining(List.of(new LockFile.Entry(Coordinate.parse("org.example:shipped:1"), Sha256.of("x"), 1)));
         assertThat(sandbox.resolve("lib/shipped-1.jar")).hasContent("x");
         assertThat(server.asked()).noneMatch(path -> path.contains("shipped"));
     }

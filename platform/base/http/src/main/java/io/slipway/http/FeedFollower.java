@@ -35,9 +35,6 @@ public final class FeedFollower implements AutoCloseable {
 
         /** Uses a page; throws if it is invalid. */
         void accept(byte[] page);
-
-        /** Notes that a master has answered without a page. */
-        default void refused(int status) {}
     }
 
     /**
@@ -68,7 +65,6 @@ public final class FeedFollower implements AutoCloseable {
                     copy.accept(response.body());
                     return true;
                 }
-                copy.refused(response.status());
             } catch (ExecutionException | RuntimeException e) {
                 LOG.debug("a master has sent no page", e);
             }

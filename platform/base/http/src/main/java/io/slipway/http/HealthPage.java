@@ -29,7 +29,7 @@ public record HealthPage(String hostname, String ip, String version, String role
         return page.withHeaders(page.headers().with(TIME, Long.toString(now.toEpochMilli())));
     }
 
-    /** How far the clock of a {@link #timed} response is ahead of {@code now}; empty for a node of 0.2.0 or earlier. */
+    /** How far the clock of a {@link #timed} response is ahead of {@code now}; empty for any other response. */
     public static Optional<Duration> clockAhead(HttpResponse page, Instant now) {
         return page.headers()
                 .first(TIME)

@@ -254,10 +254,6 @@ public final class CommandTree {
         nouns.forEach((name, type) -> line.addSubcommand(name, new CommandLine(type, factory)));
         line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
         WorkloadVerbs.addTo(line, factory);
-        if (nouns.containsKey(VOLUME)) {
-            VolumeCommand.addFormerVerbs(
-                    Objects.requireNonNull(line.getSubcommands().get(VOLUME)), factory);
-        }
         line.getSubcommands().values().forEach(Verbs::complete);
         Headings.addTo(line);
         CommandLines.configure(

@@ -111,7 +111,7 @@ class CiDemoTest {
         cluster.put("/jenkins-agents", "jenkins-agents", Map.of("SLIPWAY_DEMO", "ci"));
         cluster.put("/demo/greeting", "", Map.of("SLIPWAY_DEMO", "ci"));
         Files.createDirectories(home.resolve("demo-ci"));
-        CommandRun run = ci("--stop");
+        CommandRun run = ci("--stop", "--yes");
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(run.err()).contains("/jenkins (package jenkins): jobs greeting-build, greeting-deploy\n");
         assertThat(done)
@@ -148,11 +148,11 @@ class CiDemoTest {
         jobs(",{\"name\":\"nightly\",\"description\":\"\"}");
         door.on("POST /service/jenkins/job/greeting-build/doDelete", http -> note("build", 302))
                 .on("POST /service/jenkins/job/greeting-deploy/doDelete", http -> note("deploy", 404));
-        CommandRun run = ci("--stop");
+        CommandRun run = ci("--stop", "--yes");
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(run.err())
                 .contains("the jobs greeting-build, greeting-deploy of /jenkins; the controller itself stays")
-                .contains("slipway package uninstall jenkins --app-id /jenkins --wipe");
+                .contains("the demo did not install them: /jenkins");
         assertThat(done).containsExactly("build", "deploy", "uninstall /jenkins-agents with data", "group");
     }
 

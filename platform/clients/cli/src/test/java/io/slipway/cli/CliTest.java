@@ -227,6 +227,7 @@ class CliTest {
 
     @Test
     void showsTheLastLinesOfEveryTask() {
+        door.on("GET /slipway/v1/logs", 200, "{\"more\":true}"); // the search has stopped early, so the files are read
         CommandRun run =
                 CommandRun.of(withCart(), "app", "log", "shop/cart", "--task", "shop_cart.instance-1", "-n", "2");
         assertThat(run.out()).isEqualTo("two\nthree\n");
@@ -378,6 +379,7 @@ class CliTest {
     @Test
     void quickStatusMatchesTheFullCommand() {
         withCart()
+                .on("GET /slipway/v1/overview/counts", 200, "{\"apps\":1,\"tasksRunning\":1}")
                 .on(
                         "GET /mesos/slaves",
                         200,
@@ -394,7 +396,7 @@ class CliTest {
             Jobs         none
             Deployments  1 running
             Waiting      1 instance; 'slipway app list' says why
-            Problems     not known: the cluster's release has no list of them; see 'slipway app list'
+            Problems     none
             More         URL/ui/
             """.replace("URL", door.url()));
         assertThat(tree.out()).isEqualTo(quick.out());

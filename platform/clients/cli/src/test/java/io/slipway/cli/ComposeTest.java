@@ -60,10 +60,10 @@ class ComposeTest {
     @Test
     void aDevelopersGroupIsBelowTheirPathAndARefusalOfThePolicyHasItsLine() {
         door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[{\"role\":\"developer\",\"path\":\"/shop\"}]}");
-        String refusal = "{'message':'the policy of /shop/store/web refuses container.docker.parameters[0],"
-                + " which wants NET_ADMIN. An admin allows that'}";
-        answer("PUT /v2/apps", 403, refusal);
-        answer("PUT /v2/apps/shop/store/web", 403, refusal);
+        answer(
+                "POST /slipway/v1/releases",
+                403,
+                "{'refused':[{'id':'/shop/store/web','field':'container.docker.parameters[0]','wish':'NET_ADMIN'}]}");
 
         assertThat(CommandRun.withInput(door, WEB + "    cap_add: [NET_ADMIN]", "deploy", "-f", "-")
                         .err())
@@ -184,7 +184,7 @@ class ComposeTest {
     @Test
     void aSetUpStepThatHasBeenAJobStaysOne() {
         String file = WEB + "  seed: {image: i}";
-        answer("GET /slipway/v1/volumes", 200, "{'named':true}");
+
         assertThat(CommandRun.withInput(door, file, "import", "-").out()).doesNotContain("releaseJobs");
         answer("GET /v1/jobs", 200, "[{'id':'store.seed'}]");
         assertThat(CommandRun.withInput(door, file, "import", "-").out()).contains("releaseJobs");

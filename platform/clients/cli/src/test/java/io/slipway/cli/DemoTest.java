@@ -123,6 +123,7 @@ class DemoTest {
                             + (stored >= 14 && unchecked > 0 ? unchecked-- : unchecked) + "}");
         });
         query.on("GET /status", 200, "{\"program\":\"query\"}")
+                .on("GET /api/v1/metricnames", 200, "{\"results\":[\"crimes\"]}")
                 .on("GET /extent", 200, "{\"start\":1001,\"end\":1016}")
                 .on("POST /api/v1/datapoints/query", this::count);
     }
@@ -333,7 +334,10 @@ class DemoTest {
         cluster.put("/k3", "kafka", Map.of());
         cluster.put("/jenkins", "jenkins", Map.of("SLIPWAY_DEMO", "ci"));
         node.on("GET /contents", 200, "{\"topics\":[\"timeseries-points\"],\"keyspaces\":[\"timeseries\"]}");
-        CommandRun run = demo("--stop");
+        assertThat(demo("--stop").exitCode()).isEqualTo(2);
+        assertThat(done).isEmpty();
+
+        CommandRun run = demo("--stop", "--yes");
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(done)
                 .containsExactly(
@@ -343,7 +347,7 @@ class DemoTest {
                         "uninstall /kafka with data");
         assertThat(run.err())
                 .contains("/kafka (package kafka), with the data on its disk of 4 GiB: topics timeseries-points\n")
-                .contains("slipway package uninstall kafka --app-id /k3 --wipe");
+                .contains("the demo did not install them: /k3");
         assertThat(run.out()).isEqualTo("Cleaned up.\n");
     }
 
@@ -365,14 +369,12 @@ class DemoTest {
     }
 
     @Test
-    void explainsHowToRemovePackagesOfAnOldVersion() {
+    void namesThePackagesThatItDidNotInstall() {
         installed("");
         CommandRun run = demo("--stop", "--yes");
         assertThat(run.exitCode()).isZero();
         assertThat(done).isEmpty();
-        assertThat(run.err())
-                .contains("slipway package uninstall timeseries --app-id /timeseries --wipe")
-                .contains("slipway package uninstall kafka --app-id /kafka --wipe");
+        assertThat(run.err()).contains("stay with all their data", "/timeseries", "/kafka");
         assertThat(run.out()).doesNotContain("Cleaned up");
     }
 
@@ -388,7 +390,7 @@ class DemoTest {
                                     "startedAt",
                                     cluster.info().startInstant().orElseThrow().toString())
                             .toString());
-            door.on("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/shop\"}]}");
+            this.cluster.put("/shop", "", Map.of());
             CommandRun busy = demo("--stop");
             assertThat(busy.err()).contains("also runs /shop").contains("kill " + cluster.pid());
             assertThat(cluster.isAlive()).isTrue();
@@ -543,16 +545,5 @@ class DemoTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).contains("cassandra needs Java 17. Agent a has JDK 25.");
         assertThat(done).isEmpty();
-    }
-
-    @Test
-    void stopRemovesAServiceThatIsStillStartingButKeepsItsDisk() {
-        cluster.put("/cassandra", "cassandra", Map.of("SLIPWAY_DEMO", "pipeline"));
-        cluster.show("/cassandra", app -> app.with("deployments", Json.parse("[{\"id\":\"d\"}]")));
-
-        CommandRun run = demo("--stop");
-
-        assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(done).containsExactly("uninstall /cassandra");
     }
 }

@@ -12,20 +12,40 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A fake front door on the loopback address, with scripted responses over real HTTP. */
 final class FakeDoor implements HttpHandler, AutoCloseable {
+    static final String VERSION = "GET /dcos-metadata/dcos-version.json";
+
+    /** Without the requests for the {@link #VERSION}, which every command makes first. */
     final List<HttpRequest> asked = new ArrayList<>();
+
+    int versionsAsked;
     private final Map<String, Function<HttpRequest, HttpResponse>> answers = new LinkedHashMap<>();
     private final HttpServer server;
 
     FakeDoor() {
         server = HttpServer.start(HttpServerConfig.loopback(0), this);
         on("GET /v2/info", 200, "{\"name\":\"marathon\",\"version\":\"0.1.0\"}");
+        on(VERSION, 200, "{\"slipway-version\":\"0.4.0\"}");
         on("GET /v2/queue", 200, "{\"queue\":[]}");
         on("GET /v2/deployments", 200, "[]");
         on("GET /v2/apps", 200, "{\"apps\":[]}");
         on("GET /mesos/slaves", 200, "{\"slaves\":[]}");
+        on("GET /v2/pods/::status", 200, "[]");
+        on("GET /v1/jobs", 200, "[]");
+        on("POST /package/list", 200, "{}");
+        on("POST /slipway/v1/capacity/fit", 200, "{\"fits\":true}");
+        Stream.of(
+                        "volumes",
+                        "problems",
+                        "network",
+                        "overview/counts",
+                        "overview/services",
+                        "overview/nodes",
+                        "overview/tasks")
+                .forEach(list -> on("GET /slipway/v1/" + list, 200, "{}"));
     }
 
     /** Sets the response to {@code METHOD /path}. */
@@ -52,8 +72,12 @@ final class FakeDoor implements HttpHandler, AutoCloseable {
 
     @Override
     public synchronized CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        asked.add(request);
         String name = request.method() + " " + request.path();
+        if (name.equals(VERSION)) {
+            versionsAsked++;
+        } else {
+            asked.add(request);
+        }
         Function<HttpRequest, HttpResponse> answer = answers.get(name);
         return CompletableFuture.completedFuture(
                 answer == null

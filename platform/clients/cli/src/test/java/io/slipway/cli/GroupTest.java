@@ -75,6 +75,7 @@ class GroupTest {
 
     @Test
     void deletesNothingWithoutConsent() {
+        door.on("GET /secrets/v1/secret/default/shop", 200, "{}");
         assertThat(CommandRun.of(door, "group", "remove", "shop").exitCode()).isNotZero();
         assertThat(CommandRun.of(door, "group", "remove", "/", "--yes").err()).contains("is the root");
         assertThat(door.bodies("DELETE /v2/groups/shop")).isEmpty();

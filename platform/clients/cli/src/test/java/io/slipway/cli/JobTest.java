@@ -18,15 +18,15 @@ class JobTest {
             + "\"enabled\":true,\"nextRunAt\":\"2026-01-01T01:30:00.000+0000\","
             + "\"nextRuns\":[\"2026-01-01T01:30:00.000+0000\",\"2026-01-02T01:30:00.000+0000\"]}";
     private static final String RUN = "\"run\":{\"cmd\":\"echo hello\",\"cpus\":0.1,\"mem\":32}";
-    private static final String ACTIVE = "{\"id\":\"default-202512310130\",\"status\":\"ACTIVE\","
+    private static final String ACTIVE = "{\"id\":\"default-202512310130\",\"status\":\"ACTIVE\",\"state\":\"running\","
             + "\"createdAt\":\"2025-12-31T23:59:00.000+0000\",\"completedAt\":null,"
             + "\"tasks\":[{\"id\":\"t1\",\"agentId\":\"a1\",\"sandbox\":\"/framework/f/executor/t1/latest\"}]}";
     private static final String JOB = "{\"id\":\"report\",\"description\":\"for the team\",\"dependencies\":[]," + RUN
             + ",\"schedules\":[" + SCHEDULE + "],\"activeRuns\":[" + ACTIVE + "],"
             + "\"historySummary\":{\"lastSuccessAt\":\"2025-12-31T23:00:00.000+0000\",\"lastFailureAt\":null},"
-            + "\"history\":{\"successfulFinishedRuns\":[{\"id\":\"r1\",\"createdAt\":\"2025-12-31T22:59:00.000+0000\","
+            + "\"history\":{\"successfulFinishedRuns\":[{\"id\":\"r1\",\"state\":\"success\",\"createdAt\":\"2025-12-31T22:59:00.000+0000\","
             + "\"finishedAt\":\"2025-12-31T23:00:00.000+0000\"}],\"failedFinishedRuns\":[],"
-            + "\"skippedFinishedRuns\":[{\"id\":\"r2\",\"createdAt\":\"2025-12-31T23:30:00.000+0000\","
+            + "\"skippedFinishedRuns\":[{\"id\":\"r2\",\"state\":\"skipped\",\"createdAt\":\"2025-12-31T23:30:00.000+0000\","
             + "\"finishedAt\":\"2025-12-31T23:30:00.000+0000\",\"reason\":\"too late\"}]}}";
 
     private final FakeDoor door = new FakeDoor();
@@ -173,6 +173,7 @@ class JobTest {
 
     @Test
     void showsTheOutputOfTheLatestRun() {
+        door.on("GET /slipway/v1/logs", 200, "{\"more\":true}"); // the search has stopped early, so the files are read
         door.on("GET /agent/a1/files/read", request -> {
             assertThat(request.query().first("path"))
                     .hasValueSatisfying(path -> assertThat(path).startsWith("/framework/f/executor/t1/latest/std"));

@@ -206,20 +206,23 @@ class NodeTest {
 
     @Test
     void removesANodeWithTasksOnlyWithForce() {
-        CommandRun used = CommandRun.of(door, "node", "remove", "m-S1");
+        CommandRun used = CommandRun.of(door, "node", "remove", "--yes", "m-S1");
         assertThat(used.exitCode()).isEqualTo(1);
         assertThat(used.err()).contains("still has tasks with 1.5 CPUs").contains("slipway node drain m-S1");
         assertThat(door.bodies(CALLS)).isEmpty();
-        assertThat(CommandRun.of(door, "node", "remove", "m-S1", "--force").out())
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "m-S1", "--force")
+                        .out())
                 .isEqualTo("Node m-S1 was removed.\n");
-        assertThat(CommandRun.of(door, "node", "remove", "x-S9", "--force").exitCode())
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "x-S9", "--force")
+                        .exitCode())
                 .isZero();
         assertThat(door.bodies(CALLS))
                 .hasSize(2)
                 .last()
                 .isEqualTo("{\"type\":\"MARK_AGENT_GONE\",\"mark_agent_gone\":{\"agent_id\":{\"value\":\"x-S9\"}}}");
         door.on(CALLS, 404, "{}");
-        assertThat(CommandRun.of(door, "node", "remove", "x-S9", "--force").err())
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "x-S9", "--force")
+                        .err())
                 .contains("there is no node with the id 'x-S9'");
     }
 
@@ -228,13 +231,16 @@ class NodeTest {
         String revoked = "POST /system/v1/revoked-agents";
         door.on(revoked, 200, "{\"admitted\":true}");
 
-        assertThat(CommandRun.of(door, "node", "remove", "one").exitCode()).isZero();
-        assertThat(CommandRun.of(door, "node", "remove", "n-S0").exitCode()).isZero();
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "one").exitCode())
+                .isZero();
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "n-S0").exitCode())
+                .isZero();
         assertThat(door.bodies(revoked))
                 .as("the agent of n-S0 registered again with the same certificate")
                 .containsExactly("{\"name\":\"one\"}");
         door.on(CALLS, 404, "{}");
-        assertThat(CommandRun.of(door, "node", "remove", "stolen", "--force").exitCode())
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "stolen", "--force")
+                        .exitCode())
                 .as("the node was already removed, but its certificate was not revoked")
                 .isZero();
         assertThat(door.bodies(revoked)).last().isEqualTo("{\"name\":\"stolen\"}");
@@ -271,6 +277,7 @@ class NodeTest {
         assertThat(CommandRun.of(door, "node", "list").out())
                 .contains("one has lent 1.5/3 CPUs and 512 MiB/2 GiB")
                 .doesNotContain("two has lent");
-        assertThat(CommandRun.of(door, "node", "remove", "one").err()).contains("still has tasks with 1.5 CPUs");
+        assertThat(CommandRun.of(door, "node", "remove", "--yes", "one").err())
+                .contains("still has tasks with 1.5 CPUs");
     }
 }

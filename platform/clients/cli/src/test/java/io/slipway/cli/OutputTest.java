@@ -93,19 +93,4 @@ class OutputTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(log("--since", "yesterday").err()).contains("--since 'yesterday': expected a time span");
     }
-
-    @Test
-    void readsTheFilesOfAnAgentOfAnEarlierRelease() {
-        gaps.add(Json.object().with("cause", "old-agent"));
-        door.on(
-                "GET /agent/a/state",
-                200,
-                "{\"frameworks\":[{\"executors\":[{\"id\":\"" + TASK + "\",\"directory\":\"/box\"}]}]}");
-        door.on(
-                "GET /agent/a/files/read",
-                request -> HttpResponse.json(
-                        request.query().all("path").contains("/box/stdout") ? 200 : 404,
-                        "{\"data\":\"old\\n\",\"offset\":4}"));
-        assertThat(log().out()).isEqualTo("old\n");
-    }
 }

@@ -23,6 +23,7 @@ class PipelineTest {
     private final FakeDoor query = new FakeDoor();
     private String state = "uploading";
     private int polls;
+    private volatile String guesses = "[]";
 
     @TempDir
     private Path folder;
@@ -54,12 +55,12 @@ class PipelineTest {
         return HttpResponse.json(202, "{}");
     }
 
-    private static String status(String state) {
+    private String status(String state) {
         return """
             {"name": "power.csv", "state": "STATE", "kind": "CSV", "bytes": 62, "bytesRead": 31, "remarks": [],
              "columns": [{"name": "kw", "use": "value", "examples": ["12.5", "x"]}],
              "questions": [{"option": "zone", "text": "where were they written?", "choices": []}],
-                 "assumptions": [{"option": "duplicates", "text": "the last row?", "choices": ["last"]}],
+             "assumptions": GUESSES,
              "options": {"zone": "UTC", "time-format": "M/d/yyyy h:mm a"},
              "result": {
                "rows": 2, "points": 1, "rejected": 1, "metrics": ["power"], "warnings": [],
@@ -67,7 +68,7 @@ class PipelineTest {
                "start": "2024-03-05T14:30:00Z", "end": "2024-03-05T14:30:00Z",
                "first": [{"metric": "power", "time": "2024-03-05T14:30:00Z", "value": 12.5,
                           "tags": {"file": "power.csv"}}]}}
-            """.replace("STATE", state);
+            """.replace("STATE", state).replace("GUESSES", guesses);
     }
 
     @AfterEach
@@ -114,6 +115,17 @@ class PipelineTest {
     }
 
     @Test
+    void storesNothingOnAGuessOfThePipeline() {
+        guesses = "[{\"option\": \"duplicates\", \"text\": \"the last row?\", \"choices\": [\"last\"]}]";
+
+        CommandRun run = run("load", "--zone", "UTC", "--yes");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("the last row?", "Set --duplicates.");
+        assertThat(requests()).doesNotContain("POST " + FILE + "/load");
+    }
+
+    @Test
     void loadsAfterConfirmation() {
         CommandRun unconfirmed = run("load", "--zone", "UTC");
         assertThat(unconfirmed.exitCode()).isEqualTo(2);
@@ -123,7 +135,6 @@ class PipelineTest {
 
         CommandRun loaded = run("load", "--zone", "UTC", "--yes");
 
-        assertThat(loaded.err()).contains("warning: nobody answered: the last row? (--duplicates)");
         assertThat(loaded.out()).contains("Stored 1 point. The page is at " + query.url() + "/");
         HttpRequest load = query.asked.stream()
                 .filter(http -> http.path().endsWith("/load"))
@@ -186,10 +197,6 @@ class PipelineTest {
 
     @Test
     void reportsErrors() {
-        query.on("POST /api/v1/files", 404, "{\"errors\":[\"unknown path /api/v1/files; the page is at /\"]}");
-        assertThat(run("load").err()).contains("'slipway package update timeseries'");
-        query.on("POST /api/v1/files", 405, "{\"errors\":[\"/api/v1/files does not take POST, expected GET\"]}");
-        assertThat(run("load").err()).contains("'slipway package update timeseries'");
         assertThat(run("load", "--service", "other").err())
                 .contains("there is no pipeline /other; install one with 'slipway package install timeseries'");
         file = folder.resolve("none.csv");

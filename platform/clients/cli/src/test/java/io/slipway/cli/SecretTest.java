@@ -60,14 +60,18 @@ class SecretTest {
     }
 
     @Test
-    void readsListsAndDeletes() {
+    void readsAndLists() {
         door.on("GET " + ONE, 200, "{\"value\":\"one\"}")
                 .on("GET /secrets/v1/secret/default/shop", 200, "{\"array\":[\"db\",\"web/key\"]}")
-                .on("DELETE " + ONE, 204, "");
+                .on(
+                        "GET /secrets/v1/secret/default/none",
+                        http -> http.query().first("list").isPresent()
+                                ? HttpResponse.json(200, "{}")
+                                : HttpResponse.message(404, "no"));
 
         assertThat(CommandRun.of(door, "secret", "get", "shop/db").out()).isEqualTo("one\n");
         assertThat(CommandRun.of(door, "secret", "list", "/shop/").out()).isEqualTo("shop/db\nshop/web/key\n");
-        assertThat(CommandRun.of(door, "secret", "delete", "shop/db").out()).isEqualTo("Secret shop/db was deleted.\n");
+
         assertThat(CommandRun.of(door, "secret", "get", "none").err()).contains("there is no secret 'none'");
         assertThat(CommandRun.of(door, "secret", "delete", "none").err()).contains("there is no secret 'none'");
     }
@@ -93,6 +97,7 @@ class SecretTest {
 
     @Test
     void onlyForceDeletesWhatIsInUse() {
+        door.on("GET " + ONE, 200, "{\"secrets\":[{\"path\":\"shop/db\"}]}");
         door.on(
                 "DELETE " + ONE,
                 request -> request.query().first("force").isPresent()
@@ -101,10 +106,9 @@ class SecretTest {
 
         assertThat(CommandRun.of(door, "secret", "delete", "shop/db", "--yes").exitCode())
                 .isOne();
-        assertThat(CommandRun.of(door, "secret", "delete", "shop/db").exitCode())
-                .isOne();
-        assertThat(CommandRun.of(door, "secret", "delete", "shop/db", "--force").exitCode())
-                .isZero();
+        assertThat(CommandRun.of(door, "secret", "delete", "shop/db", "--force", "--yes")
+                        .out())
+                .isEqualTo("Secret shop/db was deleted.\n");
     }
 
     @Test

@@ -323,8 +323,7 @@ class ServiceTest {
         assertThat(CommandRun.of(door, "service", "kafka", "controllers").out())
                 .contains("'slipway service kafka plan start migrate-quorum' makes it dynamic");
         door.on(show, http -> HttpResponse.text(404, "Element not found"));
-        assertThat(CommandRun.of(door, "service", "kafka", "controllers").err())
-                .contains("'slipway package update kafka' updates it");
+        assertThat(CommandRun.of(door, "service", "kafka", "controllers").err()).contains("it is not Kafka");
     }
 
     @Test

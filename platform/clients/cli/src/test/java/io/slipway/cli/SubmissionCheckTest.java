@@ -3,10 +3,12 @@ package io.slipway.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.json.Json;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands that take a file send, and what they refuse. */
 class SubmissionCheckTest {
@@ -47,8 +49,15 @@ class SubmissionCheckTest {
             app update /shop/web | {labels: {HAPROXY_0_HOST: a}}                              | /shop/web would lose
             job update report    | {run: {cmd: echo}, schedule: 0 4 * * *}                    | report would lose
             app update /shop/web | {image: b, mem: 1Gi}                                       | use 'slipway deploy -f'
-            app update /shop/web | {hosts: a, labels: {a: b}}                                 | /shop/web would lose
-            deploy               | {id: /shop/web, cmd: serve, hosts: a, tls: always}         | /shop/web would lose
+            app update /shop/web | {hosts: a, labels: {a: b}}                                 | use 'slipway deploy -f'
+            app update /shop/web | {mem: 64, port: 80}                                        | use 'slipway deploy -f'
+            app update /shop/web | {env: {A: {fromSecret: a}}}                                | use 'slipway deploy -f'
+            app update /shop/web | {mem: 64, release: {strategy: canary}}                     | use 'slipway deploy -f'
+            app add              | {id: new, cmd: serve, release: {strategy: canary}}         | makes no release
+            group update /shop   | {apps: [], release: {strategy: canary}}                    | makes no release
+            app add              | {id: new, cmd: serve, port: 80}                            | gets a free port in $PORT0
+            deploy               | {id: old, cmd: serve, release: v1}                         | call it x-release
+            deploy               | {id: /shop/web, cmd: serve, hosts: a, tls: always}         | expected true or false
             deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, TOKEN: {fromSecret: a}} | /shop/db would lose
             deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, variables: {TOKEN: b}} | /shop/db would lose
             deploy               | {id: /shop/db, cmd: serve, health: /, interval: 30}         | /shop/db would lose
@@ -79,10 +88,8 @@ class SubmissionCheckTest {
     @CsvSource(delimiter = '|', textBlock = """
             cmd: serve                                     | image: {name: b}
             cmd: serve                                     | health: ok
-            cmd: serve                                     | hosts: [db1]
-            cmd: serve                                     | image: b
             cmd: serve                                     | volumes: [{containerPath: a}]
-            container: {docker: {image: b}}                | port: 80
+            cmd: serve                                     | port: 80
             container: {docker: {image: b}}                | image: c
             cmd: serve                                     | tls: true
             cmd: serve                                     | hosts: a, tls: always
@@ -96,42 +103,42 @@ class SubmissionCheckTest {
             container: {docker: {image: b, network: HOST}} | port: 80
             groups: [{id: a, apps: [{id: b, cmd: serve}]}] | release: {name: v1}
             """)
-    void strayFieldsThatAreNoValidShortFormAreIgnoredWithAWarning(String fields, String stray) {
-        run("deploy", "{id: old, " + fields + "}");
-        CommandRun run = run("deploy", "{id: old, " + fields + ", " + stray + "}");
+    void aFileForMarathonWithAFieldThatIsNoValidShortFormIsRefused(String fields, String wrong) {
+        CommandRun run = run("deploy", "{id: old, " + fields + ", " + wrong + "}");
 
-        assertThat(run.err()).contains("warning: standard input:2: ", "is ignored");
-        assertThat(door.bodies(RELEASES))
-                .hasSize(2)
-                .containsOnly(door.bodies(RELEASES).get(0));
+        assertThat(run.err()).contains("standard input:2: ");
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(door.bodies(RELEASES)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            deploy          | id: new           | true
-            deploy          | id: /shop/web     | false
-            deploy          | id: old, mem: 1Gi | false
-            deploy --strict | id: old           | false
-            """)
-    void hostsApplyToANewAppWithAWarningAndQuietlyWhereTheyAreClearlyMeant(
-            String command, String fields, boolean warns) {
-        door.on("GET /v2/apps", 200, "{\"apps\":[]}");
-        CommandRun run = run(command, "{cmd: serve $PORT0, hosts: b, " + fields + "}");
+        volumes: ['data:data'] | "named":{"name":"data"
+        hosts: b               | "HAPROXY_0_VHOST":"b"
+        image: b               | "docker":{"image":"b"}
+        image: b, port: 80     | "containerPort":80
+        health: /a             | "path":"/a"
+        """)
+    void aValidFieldTakesEffectInANewAppAndInARunningOne(String fields, String sent) {
+        for (String id : List.of("new", "old")) {
+            assertThat(run("deploy", "{id: " + id + ", cmd: sleep 999, mem: 32, " + fields + "}")
+                            .err())
+                    .doesNotContain("warning");
+        }
 
         assertThat(door.bodies(RELEASES))
-                .as(run.err())
-                .singleElement()
-                .asString()
-                .contains("\"HAPROXY_0_VHOST\":\"b\"");
-        assertThat(run.err().contains("will publish")).isEqualTo(warns);
+                .hasSize(2)
+                .allSatisfy(body -> assertThat(body).contains(sent));
     }
 
-    @Test
-    void aNewWorkerIsNotPublishedByAStrayField() {
-        assertThat(run("deploy", "{id: new, cmd: exec sleep 99, hosts: [admin]}")
-                        .err())
-                .contains("nothing shows that it listens");
-        assertThat(door.bodies(RELEASES)).singleElement().asString().doesNotContain("admin");
+    @ParameterizedTest
+    @ValueSource(ints = {403, 429, 500})
+    void aMisspellingIsNotSentIfTheRunningVersionCannotBeRead(int status) {
+        door.on("GET /v2/apps/shop/web", status, "{\"message\":\"not now\"}");
+
+        assertThat(run("app update /shop/web", "{labels: {HAPROXY_0_HOST: a}}").err())
+                .contains("not now");
+        assertThat(door.asked).allMatch(request -> request.method().equals("GET"));
     }
 
     @Test
@@ -156,17 +163,6 @@ class SubmissionCheckTest {
                         "?force=false",
                         "?force=false&onNewCommit=keep&strict=true",
                         "?force=false&onNewCommit=replace");
-    }
-
-    @Test
-    void anUpdateOfSomeFieldsIgnoresShortOnesWithAWarning() {
-        CommandRun run = run("app update /shop/web", "{mem: 64, image: b, hosts: c, port: 80}");
-
-        assertThat(run.err()).contains("/image: is ignored", "use 'slipway deploy -f'");
-        assertThat(door.asked)
-                .filteredOn(request -> !request.method().equals("GET"))
-                .flatMap(request -> door.bodies(request.method() + " /v2/apps/shop/web"))
-                .containsExactly("{\"mem\":64}");
     }
 
     @Test

@@ -6,6 +6,8 @@ import io.slipway.client.json.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that apps, pods and jobs share. */
 class WorkloadTest {
@@ -59,16 +61,24 @@ class WorkloadTest {
         assertThat(door.bodies("PUT /v2/apps/api")).singleElement().asString().contains("\"instances\":4");
     }
 
-    @Test
-    void aScriptThatWipesWithoutYesGoesOnWithAWarning() {
-        CommandRun old = CommandRun.of(door, "app", "remove", "api", "--wipe");
+    @ParameterizedTest
+    @CsvSource({
+        "app list, /slipway/v1/overview/services",
+        "app list, /slipway/v1/problems",
+        "app status api, /slipway/v1/overview/services/api",
+        "status, /slipway/v1/overview/counts",
+        "status, /slipway/v1/problems",
+        "health --production, /slipway/v1/production",
+        "app rollback api, /slipway/v1/workloads/api/rollback",
+        "master finalize, /system/v1/format"
+    })
+    void missingRightsAreShownAsSuch(String command, String path) {
+        door.on("GET " + path, 403, "{\"message\":\"ann lacks a role\"}");
 
-        assertThat(old.exitCode()).isZero();
-        assertThat(old.err()).contains("deleting /api with its data without confirmation; add --yes");
-        assertThat(CommandRun.of(door, "app", "delete", "api", "--wipe", "--yes")
-                        .err())
-                .isEmpty();
-        assertThat(door.bodies("DELETE /v2/apps/api")).hasSize(2);
+        CommandRun run = CommandRun.of(door, command.split(" "));
+
+        assertThat(run.err()).contains("ann lacks a role");
+        assertThat(run.exitCode()).isNotZero();
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonForms;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -36,7 +35,6 @@ final class AdmissionState implements Core<AdmissionRecord> {
             Map<String, String> admitted,
             Collection<RevokedAgent> revoked,
 
-            @Since(level = 3, feature = "a reusable join token")
             Optional<List<Machine>> machines) {}
 
     private final TreeMap<String, JoinToken> tokens = new TreeMap<>();

@@ -138,7 +138,7 @@ public final class AgentJoin {
                 .first(JoinApi.CLUSTER_HEADER)
                 .filter(Peer::isClusterId)
                 .orElseThrow(() -> new RefusedException("neither " + folder.resolve(TlsFiles.CA)
-                        + " nor the master names the cluster; upgrade the masters, or use authorities with"
+                        + " nor the master names the cluster; use authorities with"
                         + " O=<cluster-id> in their subjects"));
     }
 

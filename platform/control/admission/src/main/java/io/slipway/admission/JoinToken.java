@@ -1,6 +1,5 @@
 package io.slipway.admission;
 
-import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.pem.Expiry;
 import java.time.Instant;
@@ -24,7 +23,7 @@ public record JoinToken(
         Instant made,
         Instant expires,
         Optional<Use> use,
-        @Since(level = 3, feature = "a reusable join token") Optional<Reuse> reuse) {
+        Optional<Reuse> reuse) {
     /** The expiry of a token that has none, as in RFC 5280 section 4.1.2.5. */
     static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 

@@ -1,7 +1,6 @@
 package io.slipway.admission;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 
 /**
@@ -17,5 +16,4 @@ public record RevokedAgent(
         String key,
         Instant at,
 
-        @Since(level = 3, feature = "a reusable join token") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean vacant) {}
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean vacant) {}

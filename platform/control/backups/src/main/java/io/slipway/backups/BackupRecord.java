@@ -1,7 +1,6 @@
 package io.slipway.backups;
 
 import io.slipway.backups.store.StoredBackup;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +103,6 @@ sealed interface BackupRecord {
      * @param damage what it has found that no later backup has made up for; may be empty
      * @param failure why the last one could not read the files; may be empty
      */
-    @Since(level = 4, feature = "reading backups back")
     record ReadBack(
             long requested,
             long served,

@@ -5,7 +5,6 @@ import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.Retention;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.jobs.schedule.Zones;
-import io.slipway.runtime.format.Since;
 import io.slipway.runtime.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +21,7 @@ record BackupSchedule(
         String cron,
         String zone,
         Retention retention,
-        @Since(level = 4, feature = "reading backups back") Optional<String> readBack) {
+        Optional<String> readBack) {
     static final String NEVER = "never";
 
     /** The first scheduled time after this one; empty if the expression has years, and they are over. */

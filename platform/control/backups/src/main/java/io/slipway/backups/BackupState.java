@@ -1,6 +1,5 @@
 package io.slipway.backups;
 
-import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.time.Periodic;
 import java.time.Duration;
@@ -16,7 +15,7 @@ record BackupState(
         BackupRecord.Settings settings,
         Optional<BackupRecord.Installer> installer,
         BackupRecord.Results results,
-        @Since(level = 4, feature = "reading backups back") Optional<BackupRecord.ReadBack> readBack) {
+        Optional<BackupRecord.ReadBack> readBack) {
     static final BackupState EMPTY = new BackupState(
             new BackupRecord.Settings(Optional.empty(), "", ""),
             Optional.empty(),

@@ -3,10 +3,8 @@ package io.slipway.backups;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 
 /** Keeps the {@link BackupState}. Changed on its event loop only; any thread can call {@link #state}. */
-@Since(level = 2, feature = "a schedule for backups")
 final class BackupsCore implements Core<BackupRecord> {
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the backups", "version")
             .with("settings", BackupRecord.Settings.class)

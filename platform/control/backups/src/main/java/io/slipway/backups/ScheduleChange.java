@@ -28,11 +28,8 @@ record ScheduleChange(
     private static final Retention DEFAULT_RETENTION = new Retention(24, 14);
     private static final BackupLocation NOWHERE = new BackupLocation("", "", "", "", "");
 
-    /**
-     * @param mayReadBack whether the log's format lets a first schedule read its backups back
-     * @throws BackupException if the result is incomplete or wrong
-     */
-    BackupSchedule applyTo(Optional<BackupSchedule> old, boolean mayReadBack, Instant now) {
+    /** @throws BackupException if the result is incomplete or wrong */
+    BackupSchedule applyTo(Optional<BackupSchedule> old, Instant now) {
         if (old.isEmpty() && (to.isEmpty() || key.isEmpty())) {
             throw new BackupException("there is no schedule yet; the first one needs --to and --key-file");
         }
@@ -44,9 +41,7 @@ record ScheduleChange(
                 zone.or(() -> old.map(BackupSchedule::zone)).orElse("UTC"),
                 new Retention(keep.orElse(retention.newest()), keepDays.orElse(retention.days())),
                 readBack.map(ScheduleChange::period)
-                        .or(() -> old.isEmpty() && mayReadBack
-                                ? Optional.of("7d")
-                                : old.flatMap(BackupSchedule::readBack))
+                        .or(() -> old.isEmpty() ? Optional.of("7d") : old.flatMap(BackupSchedule::readBack))
                         .filter(text -> !text.equals(BackupSchedule.NEVER)));
         if (schedule.next(now).isEmpty()) {
             throw new BackupException(

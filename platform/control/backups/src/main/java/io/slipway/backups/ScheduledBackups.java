@@ -45,7 +45,6 @@ public final class ScheduledBackups {
             new UnitHealth.Unit("slipway-backups", "Backups", "Takes and verifies scheduled backups.");
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
-    private static final int READ_BACK_LEVEL = 4;
     private static final Duration READ_BACK_LIMIT = Duration.ofHours(2);
     private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
 
@@ -160,8 +159,8 @@ public final class ScheduledBackups {
     /** Tries the location first, so that a mistake does not replace a schedule that works. */
     CompletableFuture<Boolean> change(ScheduleChange change) {
         String random = context.ids().hex(4);
-        return shell.<BackupSchedule>submit((it, now) -> Decision.reply(
-                        change.applyTo(it.state().schedule(), shell.formatLevel() >= READ_BACK_LEVEL, now)))
+        return shell.<BackupSchedule>submit(
+                        (it, now) -> Decision.reply(change.applyTo(it.state().schedule(), now)))
                 .thenCompose(schedule -> inStore(schedule, store -> {
                     BackupRun.probe(store, "slipway-probe-" + random);
                     return schedule;

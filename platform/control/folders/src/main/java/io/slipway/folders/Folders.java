@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 /** Keeps the {@link Ledger} in the log, and removes the previews that have ended. Thread-safe. */
 public final class Folders implements PreviewPaths {
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final int LEVEL_OF_SEPARATION = 4;
 
     private final FoldersCore core = new FoldersCore();
     private final Shell<FoldersCore, FolderRecord, FolderRecord> shell;
@@ -49,8 +48,8 @@ public final class Folders implements PreviewPaths {
     }
 
     @Override
-    public Set<PathId> apart() {
-        return core.apart();
+    public Set<PathId> paths() {
+        return core.previews();
     }
 
     @Override
@@ -63,7 +62,7 @@ public final class Folders implements PreviewPaths {
         return cluster.contents()
                 .thenCombineAsync(
                         read(),
-                        (contents, ledger) -> core.apart().contains(path)
+                        (contents, ledger) -> core.previews().contains(path)
                                 ? List.of()
                                 : Stream.concat(
                                                 contents.within(path).stream(),
@@ -71,11 +70,6 @@ public final class Folders implements PreviewPaths {
                                                         .filter(id -> id.group().isWithin(path))
                                                         .map(FolderId::toString))
                                         .toList());
-    }
-
-    /** Whether new previews are apart from their teams. */
-    boolean separates() {
-        return shell.formatLevel() >= LEVEL_OF_SEPARATION;
     }
 
     /** Fails like {@link Shell#submit}. */

@@ -141,14 +141,8 @@ public final class FoldersApi implements HttpHandler {
                             .filter(item -> item.digest().isPresent())
                             .forEach(item -> contents.fingerprint(new ObjectKey(item.kind(), item.id())));
                     return folders.change((ledger, now) -> {
-                        Stamp stamp = new Stamp(
-                                now,
-                                user,
-                                change.commit(),
-                                change.buildUrl(),
-                                change.repository().filter(any -> folders.separates()));
-                        FolderRecord record =
-                                new Recording(ledger, id, change, stamp, contents, folders.separates()).decide();
+                        Stamp stamp = new Stamp(now, user, change.commit(), change.buildUrl(), change.repository());
+                        FolderRecord record = new Recording(ledger, id, change, stamp, contents).decide();
                         return dryRun ? Optional.empty() : Optional.of(record);
                     });
                 })

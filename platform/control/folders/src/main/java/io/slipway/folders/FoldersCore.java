@@ -6,13 +6,11 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /** The folders in the log. Changed on its event loop only; any thread can read the {@link #ledger}. */
-@Since(level = 3, feature = "applying a folder")
 final class FoldersCore implements Core<FolderRecord> {
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the folders", "version")
             .with("changed", FolderRecord.Changed.class)
@@ -21,7 +19,7 @@ final class FoldersCore implements Core<FolderRecord> {
 
     private volatile Ledger ledger = Ledger.EMPTY;
 
-    private volatile Set<PathId> apart = Set.of();
+    private volatile Set<PathId> previews = Set.of();
 
     private record Snapshot(List<FolderRecord.Changed> folders) {}
 
@@ -31,15 +29,15 @@ final class FoldersCore implements Core<FolderRecord> {
     }
 
     /** That of the ledger; asked for with each request of a task. */
-    Set<PathId> apart() {
-        return apart;
+    Set<PathId> previews() {
+        return previews;
     }
 
     @Override
     public void apply(FolderRecord record) {
         Ledger before = ledger;
         ledger = before.apply(record);
-        apart = ledger.apart();
+        previews = ledger.previewPaths();
     }
 
     @Override
@@ -80,6 +78,6 @@ final class FoldersCore implements Core<FolderRecord> {
             }
         }
         ledger = restored;
-        apart = restored.apart();
+        previews = restored.previewPaths();
     }
 }

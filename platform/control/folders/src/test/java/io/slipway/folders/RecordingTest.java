@@ -47,7 +47,7 @@ class RecordingTest {
         FolderChange change = new FolderChange(
                 NOW.commit(), Optional.empty(), Optional.empty(), preview, List.of(items), List.of(), takeOver, false);
         Stamp stamp = new Stamp(NOW.time(), NOW.user(), NOW.commit(), NOW.buildUrl(), repository);
-        core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, stamp, contents, true).decide())));
+        core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, stamp, contents).decide())));
     }
 
     private void record(FolderId id, FolderChange.Item... items) {

@@ -24,7 +24,7 @@ record Copier(HistoryStore store, HttpTransport leader, BooleanSupplier follows)
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FILE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Stops at the first request that fails, as without a leader or with one of 0.1.0; the next round goes on. */
+    /** Stops at the first request that fails, as without a leader; the next round goes on. */
     void copy() throws IOException {
         Optional<byte[]> listed = ask(HttpRequest.get(HistoryApi.FILES), LIST_TIMEOUT);
         if (listed.isEmpty()) {

@@ -145,7 +145,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     }
 
     private Changes changes(Instant now) {
-        return new Changes(core.state(), now, context.ids(), shell.formatLevel());
+        return new Changes(core.state(), now, context.ids());
     }
 
     /** Decides without a reply. */
@@ -291,7 +291,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     }
 
     private void limitHistory() {
-        if (leading && shell.formatLevel() >= 2) {
+        if (leading) {
             List<JobsRecord> cuts = HistoryBudget.cuts(core.state(), HistoryBudget.BYTES);
             if (!cuts.isEmpty()) {
                 LOG.info("jobs: the history is above its budget, dropping the oldest runs of {} jobs", cuts.size());

@@ -4,6 +4,7 @@ import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.tasks.Task;
+import io.slipway.master.view.AgentVersions;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -106,11 +108,13 @@ final class AgentRegistration {
             LOG.debug("agent {}:{} is already registered in this session", info.hostname(), info.port());
             return;
         }
-        if (info.id() != null && state.registry.isGone(info.id())) {
+        // The version comes first, because an agent that is told that it is gone kills its tasks.
+        Optional<String> old = AgentVersions.tooOld(info);
+        if (old.isEmpty() && info.id() != null && state.registry.isGone(info.id())) {
             refuseGone(connection, info.id());
             return;
         }
-        String refusal = refusal(connection, info);
+        String refusal = old.isPresent() ? old.get() : refusal(connection, info);
         if (refusal != null) {
             LOG.warn("refusing the registration of agent {}:{}: {}", info.hostname(), info.port(), refusal);
             state.metrics.count("master.agents.refused");
@@ -205,7 +209,7 @@ final class AgentRegistration {
         state.agents.connect(agent, connection, info, moment.nanos());
         offering.reservations().adopt(id, register.tasks());
         state.allocator.putAgent(id.value(), state.total(info));
-        state.allocator.lend(id.value(), Resources.EMPTY); // it may be back with a release that cannot evict
+        state.allocator.lend(id.value(), Resources.EMPTY); // until it reports what is idle now
         LOG.info(
                 "agent {} {} with {} tasks",
                 agent,

@@ -21,7 +21,6 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.ToAgent;
-import io.slipway.replication.FormatLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,8 +74,6 @@ final class Drains {
     /** When frameworks were last told of the drain. */
     private final Map<AgentId, Long> notifiedAt = new HashMap<>();
 
-    private int formatLevel = FormatLevel.FIRST;
-
     Drains(State state, Offering offering, TaskFlow taskFlow, AgentMonitor agentMonitor) {
         this.state = state;
         this.offering = offering;
@@ -101,18 +98,8 @@ final class Drains {
         return true;
     }
 
-    /** Sets what the log may contain. */
-    void formatLevel(int level) {
-        formatLevel = level;
-    }
-
-    /** Until an upgrade is finalized, only this leader knows the finish limit. */
     private void store(AgentId id, Deactivation deactivation) {
-        Deactivation.Drain drain = deactivation.drain();
-        Deactivation stored = drain == null || formatLevel >= Deactivation.Drain.FINISH_LEVEL
-                ? deactivation
-                : new Deactivation(drain.withFinishLimit(null), deactivation.drained());
-        state.out.record(new RegistryRecord.AgentDeactivation(id, stored));
+        state.out.record(new RegistryRecord.AgentDeactivation(id, deactivation));
         state.deactivations.put(id, deactivation);
     }
 

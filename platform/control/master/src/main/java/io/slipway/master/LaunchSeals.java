@@ -3,7 +3,6 @@ package io.slipway.master;
 import io.slipway.master.agents.Agent;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.tasks.Task;
-import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.runtime.files.Sha256;
@@ -22,10 +21,10 @@ import java.util.stream.Stream;
  * its agent, framework, id and the paths of its secrets. The key is in the log, and so in backups. A seal is no secret:
  * it includes the name in the agent's certificate, so it is of no use to another one.
  *
- * <p>Tasks from before the key have no seal. The agents of that time are believed until each has no such task left.
+ * <p>A task from before the key, which the first leader with certificates creates, has no seal. It keeps running with
+ * the secrets that it has, and gets none until it is restarted.
  */
 final class LaunchSeals {
-    static final int FORMAT_LEVEL = 3;
     private static final String LABEL = "SLIPWAY_LAUNCH";
     private static final int KEY_BYTES = 32;
 
@@ -35,24 +34,10 @@ final class LaunchSeals {
         this.state = state;
     }
 
-    /** Creates the key if it is missing. Needs {@link #FORMAT_LEVEL}, and a decision that launches nothing. */
+    /** Creates the key if it is missing. Needs a decision of its own, before a leader's first launch. */
     void begin(Ids ids) {
         if (state.trust.certified() && state.registry.launchKey().isEmpty()) {
-            List<AgentId> present = Stream.concat(
-                            state.registry.admitted().keySet().stream(), state.registry.unreachable().keySet().stream())
-                    .toList();
-            state.out.record(new RegistryRecord.SealingBegan(ids.hex(KEY_BYTES), present));
-        }
-    }
-
-    /** Stops believing the agents whose tasks all have seals by now. */
-    void tick() {
-        for (AgentId id : state.registry.unsealed()) {
-            Agent agent = state.connected(id);
-            if (agent != null
-                    && state.tasks.on(id).stream().allMatch(task -> task.state().terminal() || isSealed(agent, task))) {
-                state.out.record(new RegistryRecord.AgentSealed(id));
-            }
+            state.out.record(new RegistryRecord.SealingBegan(ids.hex(KEY_BYTES), List.of()));
         }
     }
 
@@ -70,9 +55,7 @@ final class LaunchSeals {
 
     /** Whether its agent may have its secrets. */
     boolean isGenuine(Agent agent, Task task) {
-        return state.registry.launchKey().isEmpty()
-                || state.registry.unsealed().contains(agent.id())
-                || isSealed(agent, task);
+        return state.registry.launchKey().isEmpty() || isSealed(agent, task);
     }
 
     private boolean isSealed(Agent agent, Task task) {

@@ -315,10 +315,7 @@ public final class Master implements MasterAccess, AutoCloseable {
      */
     @Override
     public CompletableFuture<Boolean> deactivate(AgentId id, Function<Instant, Deactivation> deactivation) {
-        return change((present, moment) -> {
-            present.formatLevel(shell.formatLevel());
-            return present.deactivate(id, deactivation.apply(moment.now()), moment);
-        });
+        return change((present, moment) -> present.deactivate(id, deactivation.apply(moment.now()), moment));
     }
 
     @Override
@@ -480,10 +477,6 @@ public final class Master implements MasterAccess, AutoCloseable {
         tickedNanos = loop.clock().nanoTime();
         intake.closeBroken();
         decide((present, moment) -> {
-            if (shell.formatLevel() >= LaunchSeals.FORMAT_LEVEL) {
-                present.beginSealing(ids);
-            }
-            present.formatLevel(shell.formatLevel());
             present.tick(moment);
             agentHosts = present.agentHosts();
             publicHosts = present.publicHosts();
@@ -528,6 +521,7 @@ public final class Master implements MasterAccess, AutoCloseable {
             Moment begin = new Moment(loop.clock().now(), loop.clock().nanoTime());
             core = new MasterCore(config, metrics, registry, secrets, guard, trust, masterId, begin);
             tickedNanos = begin.nanos();
+            decide((present, moment) -> present.beginSealing(ids));
             leads = true;
             ticks = loop.every(TICK, Master.this::tick);
         }

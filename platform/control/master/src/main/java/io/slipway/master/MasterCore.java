@@ -156,11 +156,6 @@ final class MasterCore {
         return views.standing(id, moment);
     }
 
-    /** Sets the format level of the log, which decides what a drain can store. */
-    void formatLevel(int level) {
-        drains.formatLevel(level);
-    }
-
     /** Deactivates or drains an agent, for an operator. Returns false if it is unknown. */
     boolean deactivate(AgentId id, Deactivation deactivation, Moment moment) {
         boolean known = drains.put(id, deactivation);
@@ -211,7 +206,6 @@ final class MasterCore {
         offering.reservations().tick();
         offering.expire(moment);
         state.rounds.tidy();
-        state.seals.tick();
         priorities.tick(moment);
         offering.recallLoans(moment);
     }

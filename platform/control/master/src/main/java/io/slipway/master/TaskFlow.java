@@ -109,7 +109,7 @@ final class TaskFlow {
         try {
             confinement = state.guard.admit(framework.info(), tasks);
             if (confinement.isPresent()) {
-                checkConfinable(framework, agent, tasks, confinement.get());
+                checkConfinable(framework, tasks, confinement.get());
             }
         } catch (Unauthorized refused) {
             Reason reason = tasks.get(0).group() == null
@@ -133,11 +133,7 @@ final class TaskFlow {
         return launched;
     }
 
-    private void checkConfinable(Framework framework, Agent agent, List<TaskInfo> tasks, Confinement confinement) {
-        if (!Confinement.isKnownTo(agent.info().attributes())) {
-            throw new Unauthorized(
-                    "agent " + agent.info().hostname() + " runs a release that cannot isolate tasks; upgrade it");
-        }
+    private void checkConfinable(Framework framework, List<TaskInfo> tasks, Confinement confinement) {
         for (TaskInfo task : tasks) {
             Task executor = executors.running(framework.id(), task);
             if (executor != null
@@ -214,7 +210,8 @@ final class TaskFlow {
         Task task = state.tasks.find(ask.frameworkId(), ask.taskId());
         if (task == null || !task.agentId().equals(agent.id()) || !state.seals.isGenuine(agent, task)) {
             LOG.warn(
-                    "refusing agent {} the secrets of task {}, which no master has launched there",
+                    "refusing agent {} the secrets of task {}, which has no proof that a master has launched it there;"
+                            + " if it is a task of this cluster, restart it",
                     agent,
                     ask.taskId());
             state.metrics.count("master.agents.messages.ignored");

@@ -15,10 +15,12 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
+import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,6 +194,35 @@ class AgentsTest {
         assertThat(copy.take(ToAgent.Refused.class))
                 .singleElement()
                 .satisfies(refused -> assertThat(refused.reason()).contains("give this agent its own work folder"));
+    }
+
+    @Test
+    void refusesAnAgentThatIsTooOldAndLeavesItsTasksAlone() {
+        running("t1", aware);
+        agent.disconnect();
+        runs("0.3.0+9603ca02");
+        assertThat(agent.messages)
+                .containsExactly(new ToAgent.Refused("agent a1 runs Slipway 0.3.0, but Slipway " + Build.VERSION
+                        + " needs 0.4.0 or later: upgrade it to 0.4.0 first"));
+
+        runs("0.4.0+46463b6c");
+        assertThat(agent.take(ToAgent.Registered.class)).hasSize(1);
+        assertThat(agent.take(ToAgent.Kill.class)).isEmpty();
+        assertThat(aware.take(Event.Update.class)).isEmpty();
+    }
+
+    @Test
+    void anAgentThatIsTooOldIsNotToldThatItIsGone() {
+        agent.send(new FromAgent.Unregister());
+        runs("0.3.0");
+        assertThat(agent.messages).singleElement().isInstanceOf(ToAgent.Refused.class);
+    }
+
+    private void runs(String version) {
+        AgentInfo was = agent.info;
+        agent.info = new AgentInfo(was.id(), was.hostname(), was.port(), was.resources(), was.attributes(), version);
+        agent.messages.clear();
+        agent.register();
     }
 
     @Test

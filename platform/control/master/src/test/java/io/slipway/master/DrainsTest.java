@@ -361,17 +361,6 @@ class DrainsTest {
     }
 
     @Test
-    void beforeAnUpgradeIsFinalizedOnlyThePresentLeaderWaits() {
-        start(asRun(task("r1")));
-        bench.formatLevel = 3;
-        failOver();
-        assertThat(call("DRAIN_AGENT", TEN_MINUTES).status()).isEqualTo(200);
-        assertThat(killedAfter(200)).isEmpty();
-        failOver();
-        assertThat(killedAfter(65)).containsExactly("r1");
-    }
-
-    @Test
     void theFinishLimitContinuesAfterAFailover() {
         start(asRun(task("r1")));
         call("DRAIN_AGENT", TEN_MINUTES);

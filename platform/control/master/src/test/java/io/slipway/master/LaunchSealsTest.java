@@ -127,23 +127,26 @@ class LaunchSealsTest {
     }
 
     @Test
-    void onlyAgentsFromBeforeTheKeyAreBelievedUntilTheirOldTasksHaveEnded() {
-        TaskInfo old = launch("old");
-        assertThat(old.labels()).isEmpty();
+    void aTaskFromBeforeTheKeyKeepsRunningButGetsNoSecrets() {
+        assertThat(launch("old").labels()).isEmpty();
         useCertificates();
-        bench.backup().run();
-        bench.pass(Duration.ofSeconds(5));
-        reconnect();
-        assertThat(secrets(agent, "old")).isEqualTo(OWN);
 
-        FakeAgent later = bench.agent("a2", "cpus:4;mem:1024");
-        claim(later, task(later, "early", "other"));
-        assertThat(secrets(later, "early")).isEmpty();
+        assertThat(secrets(agent, "old")).isEmpty();
+        assertThat(agent.take(ToAgent.Kill.class)).isEmpty();
+        launch("new");
+        assertThat(secrets(agent, "new")).isEqualTo(OWN);
+    }
 
-        framework.acknowledge(agent.report(old, TaskState.TASK_FINISHED));
-        bench.pass(Duration.ofSeconds(5));
+    @Test
+    void aTaskThatIsLaunchedBeforeTheFirstTickHasASeal() {
+        bench.trust = new AgentTrust(true, name -> false);
         bench.restart();
-        claim(agent, task(agent, "late", "other"));
-        assertThat(secrets(agent, "late")).isEmpty();
+        register(agent);
+        framework.events.clear();
+        framework.subscribe();
+
+        launch("t1");
+        bench.pass(Duration.ofSeconds(5));
+        assertThat(secrets(agent, "t1")).isEqualTo(OWN);
     }
 }

@@ -8,7 +8,6 @@ import io.slipway.master.testing.FakeFramework;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.CommandSecrets;
-import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.KillPolicy;
@@ -23,7 +22,6 @@ import io.slipway.mesosapi.agent.ToAgent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TasksTest {
@@ -61,15 +59,6 @@ class TasksTest {
                 .containsExactly(new ToAgent.Secrets(framework.id(), task.taskId(), Map.of("a", "one", "b", "two")));
         other.send(new FromAgent.AskSecrets(framework.id(), task.taskId()));
         assertThat(other.take(ToAgent.Secrets.class)).isEmpty();
-    }
-
-    @Test
-    void sendsNoConfinedTaskToAnAgentThatWouldIgnoreThat() {
-        bench.guard = (info, tasks) -> Optional.of(new Confinement("team-shop", 70_000, false));
-        framework.launch(
-                framework.takeOffers().get(0), Duration.ZERO, FakeFramework.task("t1", agent.id(), "cpus:1;mem:128"));
-        assertThat(framework.takeStatus().message()).contains("cannot isolate tasks; upgrade it");
-        assertThat(agent.take(ToAgent.Run.class)).isEmpty();
     }
 
     @Test

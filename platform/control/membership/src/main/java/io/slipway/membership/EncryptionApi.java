@@ -10,7 +10,6 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.JsonCodec;
-import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.raft.EncryptionStatus;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.config.ConfigException;
@@ -64,9 +63,6 @@ public final class EncryptionApi implements HttpHandler {
 
     private static HttpResponse failed(Throwable failure) {
         Throwable cause = Failures.cause(failure);
-        if (cause instanceof FormatLevelException level) {
-            throw level; // the front door answers it, as for every other feature
-        }
         return cause instanceof ConfigException masters
                 ? HttpResponse.message(
                         409,

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Fetches images by the agents' {@code /images/pull}. If an agent cannot be asked, for example because it is of an
- * earlier release, the task fetches its image when it starts. Thread-safe.
+ * Fetches images by the agents' {@code /images/pull}. If an agent cannot be asked, the task fetches its image when it
+ * starts. Thread-safe.
  *
  * @param secrets returns the value of a secret by its path
  */

@@ -22,7 +22,7 @@ public record AgentPorts(AgentRoutes agents) implements PortProber {
     public CompletableFuture<Optional<Set<Integer>>> open(AgentId agent, TaskId task, Set<Integer> ports) {
         return new AgentCalls(agents, agent)
                 .post("/ports/probe", new Query(task.value(), List.copyOf(ports)), Answer.class)
-                .thenApply(answer -> answer.map(one -> Set.copyOf(one.open())))
+                .thenApply(answer -> Optional.of(Set.copyOf(answer.open())))
                 .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS);
     }
 }

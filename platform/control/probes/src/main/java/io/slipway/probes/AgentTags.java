@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * Resolves tags by the agents' {@code /images/resolve}, so with the logins, mirrors and certificates that a pull has.
- * Agents of earlier releases answer at {@code /images/check}. Thread-safe.
+ * Thread-safe.
  *
  * @param secrets returns the value of a secret by its path
  */
@@ -28,8 +28,6 @@ public record AgentTags(AgentRoutes agents, Function<String, Optional<String>> s
 
     /** @param alone whether the cluster has one engine */
     private record Query(String image, boolean force, boolean alone, Optional<String> logins) {}
-
-    private record Checked(String problem, String digest, boolean present) {}
 
     @Override
     public CompletableFuture<Answer> resolve(Question question, Fleet fleet) {
@@ -60,11 +58,8 @@ public record AgentTags(AgentRoutes agents, Function<String, Optional<String>> s
 
     /** @param user whether it runs the app; another agent cannot tell whether the image is in use */
     private CompletableFuture<Answer> ask(Fleet.Member agent, Query query, boolean user) {
-        AgentCalls calls = new AgentCalls(agents, agent.id());
-        return calls.post("/images/resolve", query, Answer.class)
-                .thenCompose(answer -> answer.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> calls.post("/images/check", query, Checked.class)
-                                .thenApply(checked -> ofEarlierAgent(checked, query))))
+        return new AgentCalls(agents, agent.id())
+                .post("/images/resolve", query, Answer.class)
                 .thenApply(answer -> DIGEST.matcher(answer.digest()).matches()
                         ? new Answer("", answer.digest(), answer.local(), answer.aliases(), answer.unused() && user)
                         : Answer.failed(answer.problem().isEmpty() ? "the registry names no digest" : answer.problem()))
@@ -75,12 +70,5 @@ public record AgentTags(AgentRoutes agents, Function<String, Optional<String>> s
                                 + LIMIT_SECONDS + " s"),
                         LIMIT_SECONDS,
                         TimeUnit.SECONDS);
-    }
-
-    /** Such an agent does not say where its copy is from, and one that was built there must not be replaced. */
-    private static Answer ofEarlierAgent(Optional<Checked> checked, Query query) {
-        return checked.filter(one -> query.force() || !one.present())
-                .map(one -> one.digest().isEmpty() ? Answer.failed(one.problem()) : Answer.ofRegistry(one.digest()))
-                .orElse(Answer.failed("the agent is of an earlier release"));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
+import io.slipway.json.JsonCodec;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.Headroom;
@@ -24,17 +25,14 @@ import org.junit.jupiter.api.Test;
 class AgentTagsTest {
     private static final String DIGEST = "sha256:" + "a".repeat(64);
 
-    /** The agent "old" is of release 0.2.0, and no other can be reached. */
+    /** The agent "well" resolves tags, "broken" answers with an error, and no other can be reached. */
     private final AgentRoutes agents = id ->
             CompletableFuture.completedFuture(Optional.<HttpHandler>of(request -> CompletableFuture.completedFuture(
-                            request.path().equals("/images/check")
+                            id.equals("well")
                                     ? HttpResponse.json(
-                                            200,
-                                            "{'problem':'','digest':'%s','present':true,'platforms':[]}"
-                                                    .formatted(DIGEST)
-                                                    .replace('\'', '"'))
+                                            200, JsonCodec.PLAIN.bytes(TagResolver.Answer.ofRegistry(DIGEST)))
                                     : HttpResponse.empty(404)))
-                    .filter(any -> id.equals("old")));
+                    .filter(any -> !id.equals("gone")));
 
     private TagResolver.Answer resolve(boolean force, String... ids) {
         List<Fleet.Member> members = Stream.of(ids)
@@ -53,22 +51,20 @@ class AgentTagsTest {
     }
 
     @Test
-    void asksASecondAgentAndUnderstandsAnEarlierOne() {
-        assertThat(resolve(true, "gone", "old").digest()).isEqualTo(DIGEST);
+    void asksASecondAgent() {
+        assertThat(resolve(true, "gone", "well").digest()).isEqualTo(DIGEST);
     }
 
     @Test
     void saysWhyATagIsNotKnown() {
-        assertThat(resolve(false, "old").problem()).contains("earlier release");
+        assertThat(resolve(false, "broken").problem()).contains("has answered 404");
         assertThat(resolve(true, "gone").problem()).contains("cannot be reached");
         assertThat(resolve(true).problem()).contains("no agent");
     }
 
     @Test
-    void anEarlierAgentCannotTellAboutPorts() {
-        assertThat(new AgentPorts(agents)
-                        .open(new AgentId("old"), new TaskId("web"), Set.of(80))
-                        .join())
-                .isEmpty();
+    void anErrorDoesNotCountAsOpenPorts() {
+        assertThat(new AgentPorts(agents).open(new AgentId("broken"), new TaskId("web"), Set.of(80)))
+                .isCompletedExceptionally();
     }
 }

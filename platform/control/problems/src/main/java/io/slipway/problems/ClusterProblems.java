@@ -112,7 +112,7 @@ public final class ClusterProblems {
         long start = loop.clock().nanoTime();
         Inspection result = mine.inspect();
         List<OpenProblems.Change> changes = stored.changesTo(mine.open());
-        if (!changes.isEmpty() && shell.formatLevel() >= shell.firstLevel()) {
+        if (!changes.isEmpty()) {
             // Before anybody sees the list, so that what others record about a problem follows it in the log.
             var unused = shell.submitNow((core, now) -> new Decision<>(changes, List.of(), true));
         }

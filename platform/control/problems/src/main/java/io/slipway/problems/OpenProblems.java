@@ -3,7 +3,6 @@ package io.slipway.problems;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The open problems in the log, so that a new leader knows them and their starts. */
-@Since(level = 2, feature = "keeping problems through a failover")
 final class OpenProblems implements Core<OpenProblems.Change> {
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the problems", "version")
             .with("open", Open.class)

@@ -8,16 +8,28 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A program, plugin or image in a version that Slipway has chosen: a line of {@code pins.txt}, which explains it. */
 record Pin(boolean replaced, LocalDate reviewed, Optional<LocalDate> ends, String user, String name, String note) {
+    /** Those of the list, and as a replaced one each release of a package that the catalogue no longer has. */
     static List<Pin> all() {
-        try (InputStream in = Pin.class.getResourceAsStream("pins.txt")) {
+        return Stream.concat(
+                        lines("pins.txt").map(Pin::parse),
+                        lines("superseded.txt").map(Pin::superseded))
+                .toList();
+    }
+
+    private static Pin superseded(String release) {
+        String note = "is no longer part of Slipway, so its tasks may be unable to start";
+        return new Pin(true, LocalDate.EPOCH, Optional.empty(), release.replace(' ', '@'), release, note);
+    }
+
+    private static Stream<String> lines(String resource) {
+        try (InputStream in = Pin.class.getResourceAsStream(resource)) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(Pin::parse)
-                    .toList();
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

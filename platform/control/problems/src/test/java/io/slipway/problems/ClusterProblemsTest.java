@@ -327,9 +327,9 @@ class ClusterProblemsTest {
                 "edge_inner.instance-e1b725f9-0162-11f2-b641-4595892efcd2._app.1",
                 List.of(),
                 List.of(
-                        new Proxies.Fault("/web", "no host", false),
-                        new Proxies.Fault("", "no certificate", false),
-                        new Proxies.Fault("/web", "no port", false)));
+                        fault("/web", "no host", false),
+                        fault("", "no certificate", false),
+                        fault("/web", "no port", false)));
         String next = "slipway edge list --name edge/inner";
         assertThat(RouteProblems.find(edge).map(Finding::problem))
                 .containsExactly(
@@ -342,9 +342,7 @@ class ClusterProblemsTest {
     @Test
     void aLoadBalancerThatCannotApplyItsConfigurationIsCritical() {
         Proxies.About edge = new Proxies.About(
-                "",
-                List.of(),
-                List.of(new Proxies.Fault("", "no reload", true), new Proxies.Fault("/web", "no host", false)));
+                "", List.of(), List.of(fault("", "no reload", true), fault("/web", "no host", false)));
         assertThat(RouteProblems.find(edge)
                         .map(Finding::problem)
                         .filter(Problem::isCritical)
@@ -378,5 +376,9 @@ class ClusterProblemsTest {
         assertThat(after(10)).hasSize(2);
         assertThat(get("", Sight.ALL)).contains("403; effects: volume-backup-failed:/shop/data");
         assertThat(get("", bank)).contains("backup-failed").doesNotContain("shop");
+    }
+
+    private static Proxies.Fault fault(String app, String reason, boolean critical) {
+        return new Proxies.Fault(app, reason, critical, Optional.of("other"), Optional.empty(), Optional.empty());
     }
 }

@@ -36,8 +36,8 @@ class PinsTest {
     void theListHasExactlyThePinsOfTheSources() throws IOException {
         for (Path file : files(Checkout.path("universe-packages/packages"), ".*/package.json")) {
             Path release = file.getParent();
-            int next = Integer.parseInt(release.getFileName().toString()) + 1;
-            if (!Files.exists(release.resolveSibling(String.valueOf(next)))) {
+            int number = Integer.parseInt(release.getFileName().toString());
+            if (Stream.of(release.getParent().toFile().list()).allMatch(other -> Integer.parseInt(other) <= number)) {
                 collectPackage(release);
             }
         }
@@ -123,10 +123,19 @@ class PinsTest {
         });
         assertThat(problem(Pin.all(), "jenkins@later", "'cmd':'run'")).isEmpty();
         String image = "'container':{'docker':{'image':'prom/prometheus:v3.5.0'}}";
-        assertThat(problem(Pin.all(), "monitoring@0.2.0", image)).isPresent();
-        assertThat(problem(Pin.all(), "monitoring@0.2.0", image.replace("v3.5.0", "own")))
+        assertThat(problem(Pin.all(), "monitoring@0.3.0", image)).isPresent();
+        assertThat(problem(Pin.all(), "monitoring@0.3.0", image.replace("v3.5.0", "own")))
                 .isEmpty();
-        assertThat(problem(Pin.all(), "monitoring@0.2.0", "'cmd':'prometheus'")).isEmpty();
+        assertThat(problem(Pin.all(), "monitoring@0.3.0", "'cmd':'prometheus'")).isEmpty();
+    }
+
+    @Test
+    void aSupersededReleaseIsAWarningAndAKeptOneIsNot() {
+        assertThat(problem(Pin.all(), "spark@4.2.0", "'cmd':'run'")
+                        .orElseThrow()
+                        .cause())
+                .startsWith("spark 4.2.0 is no longer part of Slipway");
+        assertThat(problem(Pin.all(), "spark@4.1.2-0.2.0", "'cmd':'run'")).isEmpty();
     }
 
     @Test

@@ -25,7 +25,6 @@ import io.slipway.scheduler.launch.RestingPorts;
 import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.SnapshotPublisher;
-import io.slipway.scheduler.state.PinnedImages;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.util.List;
@@ -111,11 +110,6 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     /** What proxies have reported. Any thread. */
     Proxies proxies() {
         return context.proxies();
-    }
-
-    /** Whether the format of the log has the digests of images. */
-    boolean keepsDigests() {
-        return shell.formatLevel() >= PinnedImages.LEVEL;
     }
 
     /** The agents; never completes if the master does not lead. Any thread. */

@@ -29,7 +29,6 @@ import io.slipway.scheduler.offers.OfferRoles;
 import io.slipway.scheduler.priority.AppPriorities;
 import io.slipway.scheduler.reconcile.ReconcileLoop;
 import io.slipway.scheduler.reconcile.Throttle;
-import io.slipway.scheduler.state.PinnedImages;
 import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.DrainedAgents;
 import io.slipway.scheduler.tasks.GoneAgents;
@@ -371,9 +370,7 @@ final class MasterSession implements MasterConnection.Handler {
 
     private Decision<Entry, Effect, List<StatusUpdates.Result>> decideUpdates(
             DecisionBuilder builder, List<StatusUpdates.Report> reports) {
-        if (decisions.shell().formatLevel() >= PinnedImages.LEVEL) {
-            StatusUpdates.pinImages(builder, reports);
-        }
+        StatusUpdates.pinImages(builder, reports);
         return StatusUpdates.decide(builder, reports);
     }
 

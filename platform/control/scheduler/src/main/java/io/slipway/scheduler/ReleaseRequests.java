@@ -24,10 +24,7 @@ record ReleaseRequests(Engine engine, Ids ids, SchedulerApi.Options options) {
         TagResolver resolver = engine.connectors().tags;
         CompletableFuture<Map<String, TagResolver.Answer>> tags = resolver == null
                 ? CompletableFuture.completedFuture(Map.of())
-                : engine.submit(builder -> Decision.reply(
-                                engine.keepsDigests()
-                                        ? decision(builder).questions(request.apply(builder))
-                                        : List.<TagResolver.Question>of()))
+                : engine.submit(builder -> Decision.reply(decision(builder).questions(request.apply(builder))))
                         .thenCompose(questions -> resolve(resolver, questions));
         return tags.thenCompose(answers ->
                 engine.submit(builder -> decision(builder).begin(request.apply(builder), answers, engine.proxies())));

@@ -93,8 +93,7 @@ final class Term {
         this.events = new HeldEvents(context.listeners(), publishing::soon);
         ImagePulls pulls =
                 new ImagePulls(loop, ids, core.images(), pull -> connectors.puller.pull(pull), this::pullFailed);
-        DataGate gate = new DataGate(
-                core, gateway, new VolumeUsers(core, () -> connectors.guests), context.shell()::formatLevel);
+        DataGate gate = new DataGate(core, gateway, new VolumeUsers(core, () -> connectors.guests));
         this.inPlace = new InPlaceChanges(core, gateway, roles, pulls, gate);
         this.everyNode = new EveryNode(loop, core, gateway, roles);
         this.decisions = new Decisions(context.shell(), inPlace, everyNode);
@@ -128,9 +127,7 @@ final class Term {
     /** @param hold start and stop nothing until this is called again without it */
     void begin(boolean hold) {
         held = hold;
-        if (founding.getAsBoolean()
-                && core.frameworkId() == null
-                && decisions.shell().formatLevel() >= Entry.RebalancingSet.LEVEL) {
+        if (founding.getAsBoolean() && core.frameworkId() == null) {
             decisions.make(builder -> builder.record(new Entry.RebalancingSet(true)));
         }
         reconcileLoop.begin();

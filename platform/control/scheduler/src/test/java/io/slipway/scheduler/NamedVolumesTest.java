@@ -44,7 +44,7 @@ class NamedVolumesTest {
             cluster.master.agent(
                     agent,
                     "cpus:4;mem:1024;disk:1000;ports:[31000-31099]",
-                    "named-volumes:yes;process-mounts:yes;process-volumes:yes;network-folders:{/nfs};rack:" + agent);
+                    "process-mounts:yes;process-volumes:yes;network-folders:{/nfs};rack:" + agent);
         }
     }
 
@@ -224,8 +224,8 @@ class NamedVolumesTest {
         cluster.master.agent("public", "cpus(slave_public):4;mem(slave_public):8192;disk(slave_public):1000", "");
         assertThatThrownBy(() -> recover(unused)).hasMessageContaining("is public or reserved");
 
-        cluster.master.agent("large", "cpus:8;mem:4096;disk:1000;ports:[31000-31099]", "named-volumes:yes");
-        cluster.master.agent("small", "cpus:4;mem:1024;disk:1000;ports:[31000-31099]", "named-volumes:yes");
+        cluster.master.agent("large", "cpus:8;mem:4096;disk:1000;ports:[31000-31099]");
+        cluster.master.agent("small", "cpus:4;mem:1024;disk:1000;ports:[31000-31099]");
         volumes().forEach(this::recover);
         assertThat(volumes())
                 .map(one -> one.agentId().value())

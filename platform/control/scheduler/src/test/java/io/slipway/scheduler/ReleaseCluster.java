@@ -22,9 +22,7 @@ final class ReleaseCluster {
 
     ReleaseCluster() {
         cluster.master.agent(
-                "a1",
-                "cpus:32;mem:16384;disk:10000;ports:[31000-31999]",
-                TaskInfo.ENGINE_ATTRIBUTE + ":docker;named-volumes:yes");
+                "a1", "cpus:32;mem:16384;disk:10000;ports:[31000-31999]", TaskInfo.ENGINE_ATTRIBUTE + ":docker");
         cluster.until(() -> cluster.api().isLeading());
     }
 

@@ -94,7 +94,6 @@ class ReleaseHostsTest {
     void namesNoUrlWithoutItsCertificate() {
         startEdge();
         releases.live(WEB);
-        Proxies.Fault older = new Proxies.Fault("/web", "shop.test redirects to HTTPS, but has no certificate", false);
         Proxies.Fault coded = new Proxies.Fault(
                 "/web",
                 "in any words",
@@ -102,7 +101,7 @@ class ReleaseHostsTest {
                 Optional.of("certificate-missing"),
                 Optional.empty(),
                 Optional.of("shop.test"));
-        for (List<Proxies.Fault> reported : List.of(List.of(older), List.<Proxies.Fault>of(), List.of(coded))) {
+        for (List<Proxies.Fault> reported : List.of(List.of(coded), List.<Proxies.Fault>of(), List.of(coded))) {
             faults = reported;
             cluster.advance(Duration.ofSeconds(1));
             assertThat(urls("/web").isEmpty()).isEqualTo(!reported.isEmpty());
@@ -162,7 +161,12 @@ class ReleaseHostsTest {
         releases.live(WEB);
         cluster.put("/preview", PREVIEW);
         faults = List.of(new Proxies.Fault(
-                "/preview", "/preview does not get shop.test: /web has it; change the labels of one of them", false));
+                "/preview",
+                "/preview does not get shop.test: /web has it; change the labels of one of them",
+                false,
+                Optional.of("claim-taken"),
+                Optional.of("/preview"),
+                Optional.of("shop.test")));
         releases.live(WEB.replace("one", "two"));
         assertThat(releases.live(PREVIEW.replace("one", "two")).warnings())
                 .singleElement()

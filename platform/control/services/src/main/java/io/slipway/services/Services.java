@@ -11,11 +11,9 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.services.run.NodeCalls;
 import io.slipway.services.run.PlanEngine;
-import io.slipway.services.run.RestoreConsent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** The plans of stateful services: recorded in the log, run by the leader. Thread-safe. */
 public final class Services {
@@ -39,19 +37,10 @@ public final class Services {
             SchedulerView scheduler,
             EndpointFeed apps,
             Function<PathId, Instant> teamRemoved) {
-        PlanEngine engine = new PlanEngine(context, log, scheduler, nodeCalls(), apps);
-        engine.hideRunsBefore(teamRemoved);
-        return Started.serving(new ServicesApi(engine, scheduler)).withHealth(engine::health);
-    }
-
-    /** See {@link RestoreConsent}. */
-    public static Predicate<PathId> restoreConsent(SchedulerView scheduler) {
-        return new RestoreConsent(scheduler::app, nodeCalls());
-    }
-
-    private static NodeCalls nodeCalls() {
         RecentTransports nodes = new RecentTransports(
                 address -> new NetworkTransport(address, CONNECT_TIMEOUT, ANSWER_TIMEOUT), CONNECTIONS);
-        return new NodeCalls(nodes::to);
+        PlanEngine engine = new PlanEngine(context, log, scheduler, new NodeCalls(nodes::to), apps);
+        engine.hideRunsBefore(teamRemoved);
+        return Started.serving(new ServicesApi(engine, scheduler)).withHealth(engine::health);
     }
 }

@@ -124,10 +124,9 @@ final class FileReading implements Submitter, ClusterView {
 
     private Reading read(Definition written) {
         boolean strict = file.strict.orElse(false);
-        SubmissionCheck check = new SubmissionCheck(this, findings::add, strict);
-        TranslatedDefinition translated = check.releasing(written);
+        TranslatedDefinition translated = new SubmissionCheck(this, findings::add, strict).releasing(written);
         Definition sent = written.as(translated);
-        if (running.isEmpty() && translated.written().equals(written.json())) { // what runs may have rights of its age
+        if (running.isEmpty()) { // what runs may have rights of its age
             new DefinitionCheck(written)
                     .run(Optional.empty()).stream()
                             .filter(one -> List.of(
@@ -142,7 +141,7 @@ final class FileReading implements Submitter, ClusterView {
             findings.addAll(sent.findings(refused, UnaryOperator.identity()));
             return result("job", sent.json(), Json.MISSING, Map.of());
         }
-        ReleaseField policy = check.policy(written, translated);
+        ReleaseField policy = SubmissionCheck.policy(written, translated);
         Specification desired = Specification.of(sent.json()).keepingInstances(running);
         List<Json> jobs = JobSpecification.of(sent.json(), desired, null);
         findings.addAll(sent.findings(refused, desired::written));

@@ -31,12 +31,8 @@ record AgentVolumes(String host, CompletionStage<Optional<HttpHandler>> route) {
     }
 
     <T> CompletableFuture<T> call(String name, Object call, Class<T> answer) {
-        return send("POST", "/volumes/" + name, JsonCodec.PLAIN.bytes(call)).thenApply(response -> {
-            if (response.status() == 404) {
-                throw new ApiError(409, "node " + host + " runs an earlier release; upgrade it");
-            }
-            return JsonCodec.PLAIN.read(checked(response).body(), answer);
-        });
+        return send("POST", "/volumes/" + name, JsonCodec.PLAIN.bytes(call))
+                .thenApply(response -> JsonCodec.PLAIN.read(checked(response).body(), answer));
     }
 
     private HttpResponse.Full checked(HttpResponse.Full response) {

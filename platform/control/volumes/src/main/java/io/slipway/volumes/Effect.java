@@ -60,9 +60,6 @@ sealed interface Effect {
 
     record FindBackup(Transfer.FromBackup backup) implements Question<BackupCalls.Repository> {}
 
-    /** Asks apps that block a restore for an exception. The answer has those that make none. */
-    record AskConsent(List<PathId> apps) implements Question<List<PathId>> {}
-
     /** @param verb {@code create}, {@code accept} or {@code delete} */
     record Change(Agent agent, String verb, VolumeCalls.Delete volume) implements Question<VolumeCalls.Delete> {}
 

@@ -251,16 +251,10 @@ final class TransferRun extends TransferCore {
     }
 
     private void requireNoBlockers(VolumeLocation volume, Runnable then) {
-        decide(
-                "blockersOfRestore",
-                all -> all.blockersOfRestore(volume),
-                clients -> ask(
-                        new Effect.AskConsent(
-                                clients.stream().filter(this::mayStop).toList()),
-                        blockers -> {
-                            requireNone(blockers, volume);
-                            then.run();
-                        }));
+        decide("blockersOfRestore", all -> all.blockersOfRestore(volume), clients -> {
+            requireNone(clients.stream().filter(this::mayStop).toList(), volume);
+            then.run();
+        });
     }
 
     private static void requireNone(List<PathId> blockers, VolumeLocation volume) {

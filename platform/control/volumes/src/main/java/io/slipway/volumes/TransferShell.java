@@ -1,6 +1,5 @@
 package io.slipway.volumes;
 
-import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,23 +26,15 @@ final class TransferShell {
     private final Transfer transfer;
     private final VolumeCatalog catalog;
     private final ComponentContext context;
-    private final Predicate<PathId> consent;
 
     /** A session keeps the route to its agent, also while that registers again. */
     private final Map<Effect.Session, AgentVolumes.Session> sessions = new HashMap<>();
 
-    /** @param consent asks an app that blocks a restore whether it makes an exception; may block */
-    TransferShell(
-            TransferCore core,
-            Transfer transfer,
-            VolumeCatalog catalog,
-            ComponentContext context,
-            Predicate<PathId> consent) {
+    TransferShell(TransferCore core, Transfer transfer, VolumeCatalog catalog, ComponentContext context) {
         this.core = core;
         this.transfer = transfer;
         this.catalog = catalog;
         this.context = context;
-        this.consent = consent;
     }
 
     void start() {
@@ -116,9 +106,6 @@ final class TransferShell {
             return catalog.backups()
                     .find(find.backup().app(), find.backup().origin())
                     .thenApply(stored -> stored.repositoryOf(find.backup().number()));
-        } else if (question instanceof Effect.AskConsent ask) {
-            return CompletableFuture.completedFuture(
-                    ask.apps().stream().filter(consent.negate()).toList());
         }
         return askAgent(question);
     }

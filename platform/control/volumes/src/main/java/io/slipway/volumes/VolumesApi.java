@@ -133,7 +133,6 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
 
     private final ComponentContext context;
     private final VolumeCatalog catalog;
-    private final Predicate<PathId> consent;
     private final Router router = ROUTES.router(this)
             .onFailure(NotLeadingException.class, RetryResponses::unavailable)
             .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
@@ -142,13 +141,13 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     /** The id of a volume, and its new full name. */
     private record Renaming(String id, String name) {}
 
+    /** @param named always true; commands of release 0.4.0 use named volumes only then */
     private record Listing(
             List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings, boolean named) {}
 
     /**
      * @param agents finds the API of an agent by its id
-     * @param consent asks an app that blocks a restore whether it makes an exception
-     * @param executor runs the steps of transfers, and the consent, which may block
+     * @param executor runs the steps of transfers
      */
     public VolumesApi(
             ComponentContext context,
@@ -156,9 +155,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             Master master,
             Function<String, CompletionStage<Optional<HttpHandler>>> agents,
             VolumeBackups backups,
-            Predicate<PathId> consent,
             Executor executor) {
-        this.consent = consent;
         this.context = context;
         this.catalog = new VolumeCatalog(scheduler, master, agents, backups, executor);
         backups.workWith(new CatalogNodes(catalog));
@@ -199,20 +196,18 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Predicate<String> on =
                 agent -> request.query().first("agentId").orElse(agent).equals(agent);
         return catalog.find(path, request.query().flag("usage", true), on)
-                .thenCombine(
-                        catalog.scheduler().volumes(all -> all.naming().isPossible()),
-                        (found, named) -> json(new Listing(
-                                found.items().stream()
-                                        .map(VolumeCatalog.Item::row)
-                                        .filter(row -> sight.sees(row.app()))
-                                        .toList(),
-                                running().stream()
-                                        .filter(one -> one.app().isWithin(path)
-                                                && sight.sees(one.app().toString()))
-                                        .map(Transfer::status)
-                                        .toList(),
-                                found.warnings(),
-                                named)));
+                .thenApply(found -> json(new Listing(
+                        found.items().stream()
+                                .map(VolumeCatalog.Item::row)
+                                .filter(row -> sight.sees(row.app()))
+                                .toList(),
+                        running().stream()
+                                .filter(one -> one.app().isWithin(path)
+                                        && sight.sees(one.app().toString()))
+                                .map(Transfer::status)
+                                .toList(),
+                        found.warnings(),
+                        true)));
     }
 
     private synchronized List<Transfer> running() {
@@ -377,7 +372,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             transfers.values().stream().filter(Transfer::hasEnded).findFirst().ifPresent(transfers.values()::remove);
         }
         transfers.put(key, transfer);
-        new TransferShell(core, transfer, catalog, context, consent).start();
+        new TransferShell(core, transfer, catalog, context).start();
         return transfer;
     }
 

@@ -169,8 +169,8 @@ class TransferRunTest {
     }
 
     @Test
-    void aClientThatMakesNoExceptionBlocksARestore() {
-        answers.put("askconsent", List.of(PathId.absolute("/reader")));
+    void aClientWithTheLabelBlocksARestore() {
+        answers.put("blockersOfRestore", List.of(PathId.absolute("/reader")));
 
         assertThat(run("restore").message()).startsWith("/reader would mix the restored data");
         assertThat(count("open")).isZero();
@@ -368,7 +368,7 @@ class TransferRunTest {
             case "inventory" -> new VolumeOperations.Inventory("marathon", List.of());
             case "together" -> List.of(OLD);
             case "relocate", "exchange" -> List.of(COPY);
-            case "blockersOfRestore", "askconsent" -> List.of();
+            case "blockersOfRestore" -> List.of();
             case "endangersService" -> false;
             case "holdFor" -> new VolumeHolds.Hold(APP, 0, Set.of("old"), "a test");
             case "read" -> output(0);

@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
  * Its tasks reach the masters' API on their own machine, as long as any master runs.
  *
  * <p>It is ready when it has recovered its tasks and serves requests, even if no master can be reached: tasks keep
- * running while the masters are down. Only if the masters refuse its first registration does the process end.
+ * running while the masters are down. The process only ends if the masters refuse its first registration, or are
+ * too old for it.
  */
 public final class AgentNode implements Node {
     private static final Logger LOG = LoggerFactory.getLogger(AgentNode.class);
@@ -58,7 +59,7 @@ public final class AgentNode implements Node {
      * Starts it and waits until it serves.
      *
      * @param paths the paths of the masters' front door, for tasks
-     * @param onFailure called once, when the masters refuse the agent
+     * @param onFailure called once, when the masters refuse the agent or are too old
      * @throws NodeException when it cannot start; what was started is stopped again
      */
     public static AgentNode start(
@@ -123,6 +124,8 @@ public final class AgentNode implements Node {
                 onFailure.accept(Daemon.Failure.refused(String.valueOf(refusal.getMessage())));
             }
         });
+        MasterVersion version = new MasterVersion(why -> onFailure.accept(Daemon.Failure.refused(why)));
+        process.closers().add("version", new FeedFollower("master-version", ports.vipSources(), version));
         return new AgentNode(process, ports.url());
     }
 

@@ -7,7 +7,6 @@ import io.slipway.overview.images.ClusterImagesApi;
 import io.slipway.overview.images.RegistryLogins;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
-import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -52,14 +51,6 @@ final class RegistryCertificates implements FeedFollower.Copy {
     @Override
     public HttpRequest request() {
         return HttpRequest.get(ClusterImagesApi.FOR_NODES);
-    }
-
-    /** Masters of 0.3.0 do not know the path. */
-    @Override
-    public void refused(int status) {
-        if (status == 403 || status == 404) {
-            Pause.unlessInterrupted(INTERVAL);
-        }
     }
 
     @Override

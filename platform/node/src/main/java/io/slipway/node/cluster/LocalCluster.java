@@ -13,7 +13,6 @@ import io.slipway.frontdoor.PagePorts;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.master.MasterConfig;
-import io.slipway.membership.LocalUpgrade;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.agent.TaskNetworks;
@@ -140,7 +139,6 @@ public final class LocalCluster implements Node {
                         Optional.empty()),
                 home,
                 onFailure);
-        LocalUpgrade.complete(controlPlane.log(), settings.home());
         List<AgentConfig> configs = settings.agentConfigs(home, server.port());
         LocalAgents agents = LocalAgents.start(
                 process,

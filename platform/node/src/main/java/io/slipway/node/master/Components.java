@@ -90,7 +90,6 @@ import io.slipway.runtime.loop.Blocking;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
-import io.slipway.services.Services;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.topology.discovery.DiscoveryApi;
 import io.slipway.topology.names.NodeDns;
@@ -553,7 +552,6 @@ public final class Components {
                 shared.master(),
                 context.agents()::find,
                 shared.volumeBackups(),
-                Services.restoreConsent(shared.scheduler().view()),
                 Blocking.THREADS);
         return Started.serving(api).withClose(api::close);
     }

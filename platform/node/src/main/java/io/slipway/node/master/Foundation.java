@@ -13,6 +13,7 @@ import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.LogKeyFile;
 import io.slipway.node.settings.MembershipSettings;
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.MeasuredLog;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
@@ -58,7 +59,9 @@ record Foundation(
                 .withCipher(LogKeyFile.of(config.logKeyFile(), home.resolve("")).open()));
         ReplicatedLog log = joined.apply(new MeasuredLog(raft, process.metrics(), process.clock()));
         ComponentContext shared = process.component("node");
-        raft.keepFormatLevel(shared.loop());
+        // A cluster in one process has no node of another version, and so nothing to finalize.
+        int lowest = config.agentProof().isPresent() ? FormatLevel.OLDEST : FormatLevel.LATEST;
+        raft.keepFormatLevel(shared.loop(), lowest, home.resolve("backups"));
         raft.announce(config.frontDoor());
         Leadership.Self self = new Leadership.Self(config.membership().self(), config.frontDoor());
         Leadership leadership =

@@ -72,7 +72,7 @@ final class MonitoringWiring {
                 Owners::ofTask));
     }
 
-    /** A master of 0.1.0 does not announce its front door, but records it when it leads. */
+    /** A master that has not answered since this one started is known by the front door that it had as a leader. */
     static Map<String, URI> doors(Foundation base) {
         Map<String, URI> doors = new HashMap<>(base.raft().doors());
         base.raft().members().stream()

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code slipway restore} leaves in a home for the first start of its master. It is not in the log, so that
- * backups of any format level can be restored.
+ * What {@code slipway restore} leaves in a home for the first start of its master. It is not in the log, which
+ * stays as the backup has it.
  *
  * @param at when the backup was restored
  * @param agents the host names of all agents that run; empty if only the backup tells

@@ -61,9 +61,8 @@ record TeamWiring(SharedComponents shared, TeamVolumes volumes, TeamSandboxes sa
 
     @Override
     public CompletableFuture<List<String>> forget(PathId team) {
-        boolean finalized = shared.teams().isFinalized();
         return CompletableFuture.allOf(
-                        finalized ? shared.scheduler().forgetGroup(team) : CompletableFuture.allOf(),
+                        shared.scheduler().forgetGroup(team),
                         shared.alerts().forgetTeam(team.name()),
                         shared.folders().forgetWithin(team),
                         shared.master().forgetEndedTasks(team.toString()))
@@ -72,9 +71,7 @@ record TeamWiring(SharedComponents shared, TeamVolumes volumes, TeamSandboxes sa
                     List<String> stays = new ArrayList<>();
                     if (!hosts.isEmpty()) {
                         stays.add("Sandboxes and copies of volumes may be left on " + String.join(", ", hosts) + ". "
-                                + (finalized
-                                        ? "The sandboxes are deleted once these nodes answer and run this release."
-                                        : "The sandboxes stay until they expire.")
+                                + "The sandboxes are deleted once these nodes answer."
                                 + " 'slipway volume list " + team + "' shows the copies.");
                     }
                     if (!backups.isEmpty()) {
@@ -82,8 +79,7 @@ record TeamWiring(SharedComponents shared, TeamVolumes volumes, TeamSandboxes sa
                                 + String.join(", ", backups) + ".");
                     }
                     for (PathId registry : shared.logins().registries()) {
-                        stays.add("Its images stay in " + registry + ". A later team of this name "
-                                + (finalized ? "does not get them." : "can pull them."));
+                        stays.add("Its images stay in " + registry + ". A later team of this name does not get them.");
                     }
                     return stays;
                 });

@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,7 +49,7 @@ class CommandRulesTest {
         return find(words).map(spec -> spec.optionsMap().keySet()).orElse(Set.of());
     }
 
-    /** The list was taken from the command references of ba52d426, 4e1e1cf1 and 9603ca026. */
+    /** The list was taken from the command reference of the last release. */
     @Test
     void everyReleasedCommandAndOptionExists() throws IOException {
         List<String> released =
@@ -68,41 +66,38 @@ class CommandRulesTest {
         });
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "backup, volume export, /db db.tgz --live --force --yes",
-        "restore, volume import, /db --from orphan --instance 1",
-        "rename, volume name, /db data --path data",
-        "backups, backup volume status, /shop --json",
-        "snapshots, backup volume list, /db --instance 1",
-        "recover, backup volume restore, /db --snapshot 3 --from /old --to node",
-        "password, backup volume password, /db"
-    })
-    void aFormerVerbOfVolumesIsAHiddenAlias(String former, String present, String arguments) {
-        CommandLine root = find("volume").orElseThrow().root().commandLine();
-        CommandLine.ParseResult before = parsed(root, "volume " + former + " " + arguments);
-        CommandLine.ParseResult now = parsed(root, present + " " + arguments);
-
-        assertThat(before.commandSpec().userObject())
-                .hasSameClassAs(now.commandSpec().userObject());
-        assertThat(before.matchedArgs())
-                .extracting(ArgSpec::stringValues)
-                .isEqualTo(now.matchedArgs().stream().map(ArgSpec::stringValues).toList());
-        assertThat(now.commandSpec().usageMessage().hidden()).isFalse();
-        assertThat(root.getSubcommands().get("volume").getUsageMessage())
-                .contains("\n  move ")
-                .doesNotContain("\n  " + former + " ");
-        assertThat(all())
-                .allSatisfy(command -> assertThat(command.usageMessage().footer())
-                        .noneMatch(line -> line.contains("slipway volume " + former)));
+    @Test
+    void noCommandOrOptionIsHidden() {
+        assertThat(all()).allSatisfy(command -> {
+            assertThat(command.usageMessage().hidden())
+                    .as(command.qualifiedName())
+                    .isFalse();
+            assertThat(command.options()).as(command.qualifiedName()).noneMatch(ArgSpec::hidden);
+        });
     }
 
-    private static CommandLine.ParseResult parsed(CommandLine root, String words) {
-        CommandLine.ParseResult result = root.parseArgs(words.split(" ", -1));
-        while (result.hasSubcommand()) {
-            result = result.subcommand();
-        }
-        return result;
+    /** {@code DeletionTest} shows that those with the option need it. */
+    @Test
+    void onlyWhatDeletesNoDataIsRemovedWithoutYes() {
+        assertThat(all())
+                .filteredOn(command -> command.name()
+                        .matches("remove|delete|uninstall|unload|dismiss|replace|import|restore|reset|forget"))
+                .filteredOn(command -> !command.optionsMap().containsKey("--yes"))
+                .extracting(command -> command.qualifiedName().replace("slipway ", ""))
+                .containsExactlyInAnyOrder(
+                        "alert remove",
+                        "auth sso remove",
+                        "auth user remove",
+                        "bundle import",
+                        "cluster remove",
+                        "folder forget",
+                        "import",
+                        "job remove",
+                        "master remove",
+                        "package repo remove",
+                        "policy reset",
+                        "quota remove",
+                        "restore");
     }
 
     @Test

@@ -28,6 +28,7 @@ import picocli.CommandLine;
 @SlowTest
 class EncryptedClusterTest {
     private static final String SECRET = "marker-in-a-secret";
+    private static final int SAVED_LEVEL = 2;
     private static final String ENV = "marker-in-env";
 
     /** The master stores secrets in base 64. */
@@ -134,14 +135,17 @@ class EncryptedClusterTest {
     }
 
     @Test
-    void aLogThatEarlierReleasesMustReadStaysUnencrypted() throws IOException {
+    void anOldBackupIsRestoredWithTheKeyAndRaisedWithoutAPlainCopy() throws IOException {
         LogKeyring.NONE
                 .withNew(Ids.secure())
                 .write(Files.createDirectories(folder.resolve("home")).resolve("log.key"));
         restore(0, "src/test/resources/encrypted-1.backup --home ~/home --key-file src/test/resources/encrypted-1.key");
         try (PolicyCluster cluster = PolicyCluster.start(folder, false)) {
-            assertThat(run(cluster, 1, "master encrypt")).contains("needs format level 4", "finalize");
-            assertThat(run(cluster, 0, "master encrypt --status")).contains("not encrypted");
+            assertThat(cluster.ok("", "GET", "/system/v1/format", "")).contains("\"finalized\":true");
+            assertThat(run(cluster, 0, "master encrypt --status")).contains("on all masters");
+            assertThat(run(cluster, 0, "backup verify ~/home/backups/format-level-" + SAVED_LEVEL + ".backup"))
+                    .contains("It needs the key");
         }
+        assertThat(filesWith("\"admin\"")).noneMatch(file -> file.matches("home/(log|backups)/.*"));
     }
 }

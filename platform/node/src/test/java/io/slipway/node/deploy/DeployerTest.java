@@ -17,8 +17,6 @@ import io.slipway.deploy.ReleasePreview;
 import io.slipway.deploy.ReleaseResult;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.HttpTransport;
-import io.slipway.http.LoopbackTransport;
 import io.slipway.node.policy.PolicyCluster;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.SlowTest;
@@ -28,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -183,19 +180,15 @@ class DeployerTest {
     }
 
     @Test
-    void mastersWithoutTheRouteRollBackToTheSameVersion() throws IOException {
+    void aRollbackGoesToTheVersionBeforeThePresent() throws IOException {
         for (String command : List.of("one", "two", "three")) {
             deployer.deploy(file("old.yaml", "{id: /old, instances: 0, cmd: " + command + "}"), new DeployOptions());
         }
-        HttpTransport earlier = new LoopbackTransport(request -> request.path().startsWith("/slipway/v1/workloads")
-                ? CompletableFuture.completedFuture(HttpResponse.json(404, "{}"))
-                : cluster.as(ADMIN).send(request));
 
-        assertThat(List.of(deployer, new Deployer(earlier, cluster.url(), Caller.ofProcess(event -> {}), false)))
-                .allSatisfy(one -> assertThat(one.rollback(Kind.APP, "old", "", new DeployOptions())
-                                .preview()
-                                .differences())
-                        .containsExactly("/old: cmd three -> two"));
+        assertThat(deployer.rollback(Kind.APP, "old", "", new DeployOptions())
+                        .preview()
+                        .differences())
+                .containsExactly("/old: cmd three -> two");
     }
 
     @Test

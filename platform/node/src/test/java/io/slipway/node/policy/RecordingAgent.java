@@ -1,7 +1,6 @@
 package io.slipway.node.policy;
 
 import io.slipway.access.permissions.Owners;
-import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
@@ -42,9 +41,8 @@ final class RecordingAgent implements AgentGateway.Listener {
                 host,
                 5051,
                 Resources.parse("cpus:1000;mem:1000000;disk:9000000;ports:[1-32000]"),
-                Attributes.parse("task-isolation:full;build-images:yes;container-engine:docker;jdk:{8,11,17,21};"
-                        + AgentFeature.NAMED_VOLUMES.attribute() + ":" + AgentFeature.YES + ";"
-                        + AgentFeature.CONFIG_FILES.attribute() + ":" + AgentFeature.YES + attributes),
+                Attributes.parse(
+                        "task-isolation:full;build-images:yes;container-engine:docker;jdk:{8,11,17,21}" + attributes),
                 Distribution.VERSION);
         session.send(new FromAgent.Register(info, List.of(), List.of()));
     }

@@ -52,7 +52,7 @@ public final class Postgresql {
             }
             new Result("postgresql-failover", longest, "s", "aim", AIM_SECONDS).print(given.json());
             throughput.print(given.json());
-            benchmark.run(UpProcess.LAUNCHER, "package", "uninstall", APP, "--wipe", "--wait");
+            benchmark.run(UpProcess.LAUNCHER, "package", "uninstall", APP, "--wipe", "--yes", "--wait");
         } finally {
             FileTree.delete(folder);
         }

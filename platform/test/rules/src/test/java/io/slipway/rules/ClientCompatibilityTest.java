@@ -6,6 +6,7 @@ import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.PreviousRelease;
 import io.slipway.testing.SlowTest;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -27,11 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs that were written for the Java client of a release still link and compile, as japicmp judges it. */
+/** Programs that were written for the Java client of the last release still link and compile, as japicmp judges it. */
 @Needs(Need.HISTORY)
 @SlowTest
 class ClientCompatibilityTest {
@@ -40,17 +40,20 @@ class ClientCompatibilityTest {
     @TempDir
     Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"6ad21c4", "ba52d426", "4e1e1cf1", "9603ca026"})
-    void keepsThePublicClassesOfRelease(String commit) throws IOException {
+    @Test
+    void keepsThePublicClassesOfTheLastRelease() throws IOException {
+        String commit = PreviousRelease.LAST.commit();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getFilters().getIncludes().add(new JavadocLikePackageFilter("io.slipway.client", false));
         options.getClassPathEntries().addAll(find(LIBRARIES, ".*\\.jar"));
-        if (commit.equals("6ad21c4")) {
-            // The next release gave this method another result, and a class cannot have both.
-            String read = "io.slipway.client.Files#read(java.lang.String,java.lang.String,long,int)";
-            options.getFilters().getExcludes().add(new JavadocLikeBehaviorFilter(read));
-        }
+        // They only served masters from before the last release. The changelog names them.
+        Stream.of(
+                        "ReleasePlan$CodedWarning#ofOlderMasters(java.lang.String)",
+                        "Volumes$Listing#hasNames()",
+                        "Releases#checkJobs(java.util.List,io.slipway.client.ReleasePolicy,java.util.function.BooleanSupplier)")
+                .forEach(method -> options.getFilters()
+                        .getExcludes()
+                        .add(new JavadocLikeBehaviorFilter("io.slipway.client." + method)));
         File present = new File(find(LIBRARIES, ".*/slipway-client-[^/]*\\.jar").get(0));
 
         List<JApiClass> classes = new JarArchiveComparator(options)

@@ -39,6 +39,7 @@ class WordingTest {
             String path = file.toString();
             if (path.contains("/src/main/java/io/slipway/")
                     && !path.contains("platform/test/")
+                    && !path.endsWith("/FixedWording.java")
                     && READS_WORDS.matcher(Files.readString(file)).find()) {
                 readers.add(file.getFileName().toString().replace(".java", ""));
             }
@@ -46,7 +47,6 @@ class WordingTest {
 
         assertThat(readers)
                 .as("the classes that search in sentences; use a code of io.slipway.runtime.codes instead")
-                .containsExactlyInAnyOrder(
-                        String.join(" ", "FixedWording", OF_OTHERS, OF_LOGS).split("\\s+", -1));
+                .containsExactlyInAnyOrder(String.join(" ", OF_OTHERS, OF_LOGS).split("\\s+", -1));
     }
 }

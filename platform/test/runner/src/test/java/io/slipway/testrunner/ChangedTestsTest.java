@@ -53,7 +53,7 @@ class ChangedTestsTest {
         assertThat(after("README.md").tests()).contains("io.slipway.systemtests.DocumentedCommandsSystemTest");
         assertThat(after("docs/ci/deploy.md").tests()).contains("io.slipway.systemtests.DeploySystemTest");
         assertThat(after("docs/develop/packages.md").tests()).contains("io.slipway.systemtests.PackageGuideSystemTest");
-        assertThat(after("universe-packages/packages/K/kafka/0/config.json").tests())
+        assertThat(after("universe-packages/packages/K/kafka/3/config.json").tests())
                 .contains("io.slipway.packages.repository.OwnPackagesTest");
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class LongPlanTest {
     private static final String POSTGRES = "universe-packages/postgresql/src/main/java/Role.java";
-    private static final String KAFKA = "universe-packages/packages/K/kafka/2/config.json";
+    private static final String KAFKA = "universe-packages/packages/K/kafka/3/config.json";
     private static final List<TestClass> ALL = List.of(
             guarding("Spark", 10, "spark"),
             guarding("Failover", 200, "postgresql"),

@@ -158,6 +158,14 @@ public final class ServiceNodes {
             return answer(isInSync(task), "catching up");
         }
         boolean starts = request.method().equals("POST");
+        if (!starts && request.path().equals("/operations")) {
+            return json(
+                    200,
+                    Json.object()
+                            .set(
+                                    "operations",
+                                    Json.object().arrayNode().add("may-stop").add("in-sync")));
+        }
         String step = starts
                 ? Json.parse(request.body()).path("step").asText()
                 : request.path().substring(request.path().lastIndexOf('/') + 1);

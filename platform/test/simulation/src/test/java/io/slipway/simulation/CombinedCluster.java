@@ -83,7 +83,7 @@ final class CombinedCluster {
         world.masters().nodes().forEach(node -> restart(node, (context, log, marathon, scheduler) -> {}));
         Stream.of(WEB, DB, POD).forEach(app -> world.masters().killBudget().allow(app.toString(), 1_000));
         world.setEventsPerCheck(50);
-        world.addAgents(4, "cpus:6;mem:4096;disk:1000;ports:[31000-31999]", Attributes.parse("named-volumes:yes"));
+        world.addAgents(4, "cpus:6;mem:4096;disk:1000;ports:[31000-31999]", Attributes.NONE);
         world.until(
                 "a master leads, and has all agents",
                 () -> leader().isPresent() && world.agents().stream().allMatch(SimulatedAgent::isRegistered),

@@ -65,7 +65,6 @@ final class TransferClient {
                 parts.node().master(),
                 disks::route,
                 none,
-                app -> false,
                 parts.context().loop());
     }
 

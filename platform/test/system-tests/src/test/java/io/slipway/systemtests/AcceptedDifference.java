@@ -2,6 +2,9 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,18 +12,30 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** An entry of {@code accepted-differences.yaml}, which explains the fields. */
-record AcceptedDifference(List<String> from, List<String> cli, Pattern examples, List<Pattern> facts, String reason) {
-    AcceptedDifference {
-        assertThat(reason).as("the reason for %s", examples).isNotBlank();
+record AcceptedDifference(List<String> cli, Pattern examples, List<Pattern> facts, String changelog) {
+    /** The entries of the file. It fails unless the changelog names each. */
+    static List<AcceptedDifference> all() throws IOException {
+        String changelog = Files.readString(Checkout.path("CHANGELOG.md"));
+        List<AcceptedDifference> all =
+                List.of(ExampleRules.read("accepted-differences.yaml", AcceptedDifference[].class));
+        assertThat(all)
+                .filteredOn(entry -> !entry.isNamedIn(changelog))
+                .as("entries whose words are not in the newest section of CHANGELOG.md")
+                .isEmpty();
+        return all;
     }
 
-    /** The differences that no entry for this version accepts, and the patterns of entries that accept none. */
-    static List<String> objections(
-            List<AcceptedDifference> entries, String version, List<BehaviourCheck.Difference> found) {
+    /** Whether the first section of this text has the entry's words. */
+    boolean isNamedIn(String text) {
+        return !changelog.isBlank()
+                && text.split("(?m)^## ", -1)[1].replaceAll("\\s+", " ").contains(changelog);
+    }
+
+    /** The differences that no entry accepts, and the patterns of entries that accept none. */
+    static List<String> objections(List<AcceptedDifference> entries, List<BehaviourCheck.Difference> found) {
         Set<BehaviourCheck.Difference> open = new LinkedHashSet<>(found);
         List<String> objections = new ArrayList<>();
-        for (AcceptedDifference entry :
-                entries.stream().filter(one -> one.from.contains(version)).toList()) {
+        for (AcceptedDifference entry : entries) {
             for (Pattern fact : entry.facts) {
                 List<BehaviourCheck.Difference> accepted = found.stream()
                         .filter(one -> entry.cli.contains(one.cli())

@@ -3,21 +3,18 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class AcceptedDifferenceTest {
     private static final List<AcceptedDifference> ENTRIES = List.of(new AcceptedDifference(
-            List.of("0.1.0"),
-            List.of("new"),
-            Pattern.compile("node list"),
-            List.of(Pattern.compile("VERSION")),
-            "a column"));
+            List.of("new"), Pattern.compile("node list"), List.of(Pattern.compile("VERSION")), "a column"));
 
-    private static List<String> objections(String version, String cli) {
+    private static List<String> objections(String cli) {
         return AcceptedDifference.objections(
-                ENTRIES, version, List.of(new BehaviourCheck.Difference(cli, "node list", "+ out: VERSION")));
+                ENTRIES, List.of(new BehaviourCheck.Difference(cli, "node list", "+ out: VERSION")));
     }
 
     private static Facts printing(String out) {
@@ -26,10 +23,22 @@ class AcceptedDifferenceTest {
 
     @Test
     void anEntryAcceptsOnlyWhatItNamesAndMustBeNeeded() {
-        assertThat(objections("0.1.0", "new")).isEmpty();
-        assertThat(objections("0.2.0", "new")).containsExactly("new | node list | + out: VERSION");
-        assertThat(objections("0.1.0", "old"))
+        assertThat(objections("new")).isEmpty();
+        assertThat(objections("old"))
                 .containsExactly("stale | node list | VERSION", "old | node list | + out: VERSION");
+    }
+
+    @Test
+    void onlyTheNewestSectionOfTheChangelogNamesAnEntry() {
+        assertThat(ENTRIES.get(0).isNamedIn("# Changelog\n## 2\n- It has a\n  column.\n## 1\n"))
+                .isTrue();
+        assertThat(ENTRIES.get(0).isNamedIn("# Changelog\n## 2\n## 1\n- It has a column.\n"))
+                .isFalse();
+    }
+
+    @Test
+    void theChangelogNamesEveryEntry() throws IOException {
+        assertThat(AcceptedDifference.all()).allMatch(entry -> !entry.facts().isEmpty());
     }
 
     private static List<String> ofTheCatalogue(String before, String after) {

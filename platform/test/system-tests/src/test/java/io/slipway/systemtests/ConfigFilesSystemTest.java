@@ -113,7 +113,7 @@ class ConfigFilesSystemTest {
         assertThat(cluster.slipway.cli("secret", "delete", "web/db", "--yes").err())
                 .contains("is needed by app /web");
         cluster.slipway.send("DELETE", "/v2/apps/web?force=true", "");
-        cli("secret", "delete", "web/db");
+        cli("secret", "delete", "--yes", "web/db");
     }
 
     @Test
@@ -150,7 +150,7 @@ class ConfigFilesSystemTest {
         awaitLog("job", "sum", "got second");
         assertThat(cluster.slipway.cli("secret", "delete", "batch", "--yes").err())
                 .contains("is needed by pod /pod, job sum");
-        assertThat(cli("secret", "delete", "batch", "--force")).contains("job sum still needs it");
+        assertThat(cli("secret", "delete", "--yes", "batch", "--force")).contains("job sum still needs it");
     }
 
     @Test

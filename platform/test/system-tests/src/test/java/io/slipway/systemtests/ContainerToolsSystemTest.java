@@ -48,7 +48,7 @@ class ContainerToolsSystemTest extends ContainerApps {
                 () -> slipway.json("/service/monitoring/prometheus/api/v1/query?query=sum(up)%3E2")
                         .at("/data/result")
                         .get(0));
-        cli("package", "uninstall", "monitoring", "--wipe");
+        cli("package", "uninstall", "monitoring", "--wipe", "--yes");
     }
 
     @Test

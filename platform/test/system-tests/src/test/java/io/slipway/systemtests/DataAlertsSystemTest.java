@@ -73,7 +73,7 @@ class DataAlertsSystemTest {
             awaitResult("ALERTS{alertname='SlipwayDataReadsRefused'}");
             awaitResult("ALERTS{alertname='SlipwayDataRulesFailing', rule_group='faulty'}");
 
-            admin.run("slipway package uninstall cassandra --wipe");
+            admin.run("slipway package uninstall cassandra --wipe --yes");
             awaitResult("slipway:pipeline_readable == 0");
             awaitResult("up{job='slipway'} == 1");
         }

@@ -1,10 +1,9 @@
 package io.slipway.systemtests;
 
-import io.slipway.testing.Checkout;
-import io.slipway.testing.Commands;
 import io.slipway.testing.PreviousRelease;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the commands that a release's documentation shows, in the Git history. */
 final class DocExamples {
@@ -13,22 +12,15 @@ final class DocExamples {
 
     private DocExamples() {}
 
-    /** Each command once, in the order of the pages, without its prompt and its explanation. */
+    /**
+     * Each command once, in the order of the pages, without its prompt and its explanation. The steps of a guide build
+     * on each other, so those that {@link GuidesSystemTest} follows are not among them.
+     */
     static List<String> of(PreviousRelease release) {
-        String pages = Commands.run(
-                "git",
-                "-C",
-                Checkout.root().toString(),
-                "grep",
-                "-h",
-                "--no-color",
-                "--no-line-number",
-                "-e",
-                "",
-                release.commit(),
-                "--",
-                "README.md",
-                "docs/*.md");
+        String pages = release.files("README.md", "docs").stream()
+                .filter(file -> file.endsWith(".md") && !GuidesSystemTest.REPLAYED.contains(file))
+                .map(release::read)
+                .collect(Collectors.joining("\n"));
         return BLOCK.matcher(pages)
                 .results()
                 .flatMap(block ->

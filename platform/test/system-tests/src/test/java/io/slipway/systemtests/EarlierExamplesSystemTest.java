@@ -11,73 +11,39 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in the docs of earlier releases still do what they did. */
+/** The examples in the docs of the last release still do what they did, except where the changelog says. */
 @Needs({Need.HISTORY, Need.CURL, Need.LINUX})
 @SystemTest
-@Timeout(value = 40, unit = TimeUnit.MINUTES) // the first run builds the releases
+@Timeout(value = 40, unit = TimeUnit.MINUTES) // the first run builds the release
 class EarlierExamplesSystemTest {
     @TempDir
     private Path folder;
 
     @Test
     void thoseOfTheLastRelease() throws Exception {
-        assertUnchangedSince(
-                PreviousRelease.LAST,
-                ExampleRules.read("rules.yaml", ExampleRules.class).quickChoice());
+        assertUnchanged(ExampleRules.read("rules.yaml", ExampleRules.class).quickChoice());
     }
 
     @Test
-    @LongTest(guards = {"deploy", "definitions", "cli", "client"})
+    @LongTest(guards = {"deploy", "definitions", "cli", "client", "jobs", "marathon-api"})
     void allOfTheLastRelease() throws Exception {
-        assertUnchangedSince(PreviousRelease.LAST, example -> true);
+        assertUnchanged(example -> true);
     }
 
-    @Test
-    @LongTest(guards = {"deploy", "definitions", "cli", "client"})
-    void thoseOfTheSecondVersion() throws Exception {
-        assertUnchangedSince(
-                PreviousRelease.V0_2,
-                ExampleRules.read("rules.yaml", ExampleRules.class).quickChoice());
-    }
-
-    @Test
-    @LongTest(guards = {"deploy", "definitions", "cli", "jobs", "marathon-api"})
-    void thoseOfTheFirstVersion() throws Exception {
-        assertUnchangedSince(PreviousRelease.V0_1, example -> true);
-    }
-
-    private void assertUnchangedSince(PreviousRelease release, Predicate<String> chosen) throws Exception {
-        List<AcceptedDifference> accepted =
-                List.of(ExampleRules.read("accepted-differences.yaml", AcceptedDifference[].class));
+    private void assertUnchanged(Predicate<String> chosen) throws Exception {
         Path present = Slipway.LAUNCHER.getParent().getParent();
-        List<BehaviourCheck.Difference> found = new BehaviourCheck(folder, release, present).differences(chosen);
+        List<BehaviourCheck.Difference> found =
+                new BehaviourCheck(folder, PreviousRelease.LAST, present).differences(chosen);
 
-        List<String> objections = AcceptedDifference.objections(accepted, release.version(), found);
+        List<String> objections = AcceptedDifference.objections(AcceptedDifference.all(), found);
         assertThat(objections)
                 .withFailMessage(
-                        "Restore the behaviour of %s, or correct accepted-differences.yaml:%n%s",
-                        release.version(), String.join("\n", objections))
+                        "Restore the behaviour of %s, or name the change in CHANGELOG.md and accepted-differences.yaml:%n%s",
+                        PreviousRelease.LAST.version(), String.join("\n", objections))
                 .isEmpty();
-    }
-
-    @Test
-    @LongTest(guards = "testing")
-    void findsWhatTheSecondVersionBroke() throws Exception {
-        BehaviourCheck check = new BehaviourCheck(folder, PreviousRelease.V0_1, PreviousRelease.V0_2.unpacked());
-
-        assertThat(check.differences(
-                        Pattern.compile("job add|node list|app log").asPredicate()))
-                .map(Object::toString)
-                .contains(
-                        "old | slipway job add m --cmd true --cron '0 3 13 * 5'"
-                                + " | + jobs[m]/schedules[default]/dayFields = \"BOTH\"",
-                        "new | slipway node list | + out: NODE STATE CPUS MEM DISK ATTRIBUTES VERSION ID",
-                        "new | slipway node list | grep -Eo 'inactive|disconnected' | - out: inactive",
-                        "new | slipway app log /shop/cart | + err: to stderr");
     }
 }

@@ -85,7 +85,7 @@ class EdgeSystemTest {
 
             assertThat(cluster.awaitProblem("route-refused:/another").toString())
                     .contains("/web has it");
-            cli("secret", "delete", CERTIFICATE);
+            cli("secret", "delete", "--yes", CERTIFICATE);
             killTheProgram();
             assertThat(cli("edge", "list")).contains("/another does not get localhost");
             assertThat(awaitCertificate())

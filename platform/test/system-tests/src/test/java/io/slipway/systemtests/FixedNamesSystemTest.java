@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Services that were installed without fixed names get them by an update. */
+/** Clients reach Kafka and Cassandra by their fixed names. */
 @LongTest(guards = {"kafka", "cassandra", "topology", "discovery"})
 @SystemTest(part = Part.SERVICES)
 class FixedNamesSystemTest {
@@ -37,13 +37,12 @@ class FixedNamesSystemTest {
     @Test
     void kafka() throws IOException {
         try (Slipway cluster = Slipway.up(folder.resolve("home"))) {
-            TypedCommands shell = install(cluster, "kafka", "4.3.1-0.1.0");
+            TypedCommands shell = install(cluster, "kafka");
             shell.run("""
                     slipway service $NAME topic create orders --partitions 1
                     echo 'ключ→before' | slipway service $NAME topic produce orders
                     """);
             String before = shell.run("slipway service $NAME endpoints broker");
-            shell.run("slipway package update kafka --wait");
             String any = "broker." + domain + ANY;
             String one = "kafka-0-broker." + domain + ONE;
             Path hosts = Files.writeString(
@@ -73,8 +72,7 @@ class FixedNamesSystemTest {
     @Test
     void cassandra() {
         try (Slipway cluster = Slipway.up(folder.resolve("home"))) {
-            TypedCommands shell = install(cluster, "cassandra", "5.0.9-0.1.0");
-            shell.run("slipway package update cassandra --wait");
+            TypedCommands shell = install(cluster, "cassandra");
 
             assertThat(shell.run("""
                     slipway service $NAME shell <<'END'
@@ -114,10 +112,9 @@ class FixedNamesSystemTest {
         }
     }
 
-    private TypedCommands install(Slipway cluster, String name, String version) {
+    private TypedCommands install(Slipway cluster, String name) {
         TypedCommands shell = new TypedCommands(folder, Map.of("SLIPWAY_URL", cluster.url(), "NAME", service));
-        shell.run("slipway package install " + name + " --package-version " + version
-                + " --set service.name=$NAME --wait");
+        shell.run("slipway package install " + name + " --set service.name=$NAME --wait");
         return shell;
     }
 

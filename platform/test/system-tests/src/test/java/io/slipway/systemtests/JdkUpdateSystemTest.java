@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster with the released definitions of edge and PostgreSQL, whose JDKs are updated, moved and removed. */
+/** A cluster with edge and PostgreSQL, whose JDKs are updated, moved and removed. */
 @SystemTest(part = Part.SERVICES)
 @LongTest(guards = {"postgresql", "edge", "runtime", "agent"})
 @Needs({Need.POSTGRESQL, Need.HAPROXY})
@@ -94,19 +94,12 @@ class JdkUpdateSystemTest {
                 "package",
                 "install",
                 "edge",
-                "--package-version=0.2.0",
                 "--set=service.public=false",
                 "--set=service.haproxy=" + folder + "/haproxy",
                 "--set=listen.address=127.0.0.1",
                 "--set=listen.http-port=" + http,
                 "--set=listen.https-port=" + Ports.free());
-        db.cli(
-                "package",
-                "install",
-                "postgresql",
-                "--package-version=0.2.0",
-                "--set=backup.location=" + folder + "/backups",
-                "--wait");
+        db.cli("package", "install", "postgresql", "--set=backup.location=" + folder + "/backups", "--wait");
         Files.writeString(folder.resolve("Serve.java"), """
                 class Serve {
                     public static void main(String[] port) throws Exception {

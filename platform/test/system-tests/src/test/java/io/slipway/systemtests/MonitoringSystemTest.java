@@ -157,7 +157,7 @@ class MonitoringSystemTest {
             assertThat(cluster.ask(HttpRequest.get("/service/monitoring/prometheus/api/v1/status/flags"))
                             .text())
                     .contains("\"storage.tsdb.retention.time\":\"90d\"");
-            cluster.cli("package", "uninstall", "monitoring", "--wipe");
+            cluster.cli("package", "uninstall", "monitoring", "--wipe", "--yes");
         }
     }
 

@@ -46,6 +46,7 @@ class PipelineRestoreSystemTest {
                 run("app restart timeseries/schema --wait"); // it compacts when it starts
                 Set<Long> saved = load.read("before the backup");
                 run("service cassandra plan start backup -p name=monday --wait");
+                refusesTheRestoreOfOneVolume(backups.resolve("node.tar.gz"));
                 load.verify("after the backup");
 
                 restore();
@@ -60,9 +61,18 @@ class PipelineRestoreSystemTest {
         }
     }
 
+    private void refusesTheRestoreOfOneVolume(Path saved) {
+        run("volume export /cassandra --instance 1 " + saved + " --live");
+
+        Slipway.Outcome refused = fleet.cli(("volume import /cassandra --instance 1 " + saved + " --yes").split(" "));
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("/timeseries/query, /timeseries/schema, /timeseries/sink would mix");
+    }
+
     private void restore() {
         Slipway.Outcome refused = fleet.cli(RESTORE.split(" "));
-        assertThat(refused.out() + refused.err()).contains("use table timeseries.chunk_manifests");
+        assertThat(refused.out() + refused.err()).contains("use table timeseries.flyway_schema_history");
         run("service cassandra plan stop restore");
 
         run("group scale timeseries 0 --wait");

@@ -219,7 +219,7 @@ class PipelineSystemTest {
         assertThat(refused.err()).contains("shop", "--yes");
         cql("DROP KEYSPACE shop");
 
-        Slipway.Outcome stop = succeeds("demo", "--stop");
+        Slipway.Outcome stop = succeeds("demo", "--stop", "--yes");
 
         assertThat(stop.err()).contains("stopped the cluster that the demo had started");
         assertThat(Slipway.run(environment, LONG, "status").exitCode()).isNotZero();

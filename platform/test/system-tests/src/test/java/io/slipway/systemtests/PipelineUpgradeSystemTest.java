@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real earlier release with a pipeline under load is upgraded, rolled back, and upgraded for good, and then gets
- * today's storage. Every acknowledged point is there once at each stage.
+ * The real last release with a pipeline under load is upgraded, rolled back, and upgraded for good, and then its
+ * package is updated. Every acknowledged point is there once at each stage.
  */
 @Needs({Need.HISTORY, Need.LOOPBACK_ADDRESSES})
 @SystemTest(part = Part.SERVICES)
@@ -39,16 +39,17 @@ class PipelineUpgradeSystemTest {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES) // the first run builds the previous release
     void fromTheLastRelease() {
-        upgradeFrom(PreviousRelease.LAST);
+        upgrade("chunks");
     }
 
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
-    void fromAReleaseThatStoresRows() {
-        upgradeFrom(PreviousRelease.V0_2);
+    void fromTheLastReleaseWithRows() {
+        upgrade("rows");
     }
 
-    private void upgradeFrom(PreviousRelease release) {
+    private void upgrade(String format) {
+        PreviousRelease release = PreviousRelease.LAST;
         Path previous = release.unpacked().resolve("bin/slipway");
         try (var started = new MasterFleet(
                 folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"), "cpus:8;mem:10240;disk:30000")) {
@@ -57,28 +58,25 @@ class PipelineUpgradeSystemTest {
             fleet.start();
             fleet.run("package", "install", "kafka");
             fleet.run("package", "install", "cassandra", "--wait", "--set", "cassandra.ring-delay-ms=3000");
-            fleet.run("package", "install", "timeseries", "--wait");
+            fleet.run("package", "install", "timeseries", "--wait", "--set", "storage.format=" + format);
             try (var load = new PointLoad(fleet, address("kafka"))) {
                 load.verify("before the upgrade");
-                // In this order, writers of each release meet the schema program of the other.
+                assertThat(storageFormat()).isEqualTo(format);
+                // In this order, writers of each release meet the schema program of the other. So rows are migrated
+                // by the new query program, while all three programs of the last release go on using them.
                 moveTo(Slipway.LAUNCHER, "after the upgrade", load, "query", "sink", "schema");
                 assertThat(versions()).doesNotContain(release.version());
                 moveTo(previous, "after the rollback", load, "query", "sink", "schema");
                 assertThat(versions()).containsOnly(release.version());
+                assertThat(storageFormat()).isEqualTo("chunks");
                 moveTo(Slipway.LAUNCHER, "after the second upgrade", load);
 
                 Slipway.await(
                         "finalizing",
                         LONG,
                         () -> fleet.cli("master", "finalize").exitCode() == 0 ? true : null);
-                runWhileReading(load, "package", "update", "timeseries", "--wait");
+                runWhileReading(load, "after finalizing", "package", "update", "timeseries", "--wait");
                 assertThat(versions()).doesNotContain(release.version());
-                runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "convert", "--wait");
-                assertThat(ask("schema", "/storage").path("format").asText()).isEqualTo("chunks");
-                runWhileReading(load, "service", "/timeseries/schema", "plan", "start", "share-log", "--wait");
-                assertThat(ask("schema", "/storage").path("sharedLog").asBoolean())
-                        .isTrue();
-                runWhileReading(load, "app", "restart", "/timeseries/query", "--wait");
             }
         }
     }
@@ -96,13 +94,12 @@ class PipelineUpgradeSystemTest {
         }
         load.verify(stage);
         for (String app : restarted) {
-            fleet.run("app", "restart", "/timeseries/" + app, "--wait");
-            load.verify(stage + " and a restart of " + app);
+            runWhileReading(load, stage, "app", "restart", "/timeseries/" + app, "--wait");
         }
     }
 
-    private void runWhileReading(PointLoad load, String... command) {
-        String stage = "'" + String.join(" ", command) + "'";
+    private void runWhileReading(PointLoad load, String when, String... command) {
+        String stage = "'" + String.join(" ", command) + "' " + when;
         var running = CompletableFuture.runAsync(() -> fleet.run(command));
         Await.value(stage, LONG, () -> {
             load.read("during " + stage);
@@ -110,6 +107,10 @@ class PipelineUpgradeSystemTest {
         });
         running.join();
         load.verify("after " + stage);
+    }
+
+    private String storageFormat() {
+        return ask("schema", "/storage").path("format").asText();
     }
 
     private List<String> versions() {

@@ -21,7 +21,7 @@ record PostgresBackups(Postgres db) {
 
     private String[] command(String plan, String... values) {
         return Stream.concat(
-                        Stream.of("service", db.name(), "plan", "start", plan, "--wait"),
+                        Stream.of("service", db.name(), "plan", "start", plan, "--wait", "--yes"),
                         Stream.of(values).flatMap(value -> Stream.of("-p", value)))
                 .toArray(String[]::new);
     }

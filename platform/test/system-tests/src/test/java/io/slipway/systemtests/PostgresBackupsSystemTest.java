@@ -76,7 +76,7 @@ class PostgresBackupsSystemTest {
         assertThat(copy.db().password("app")).isNotEqualTo(db.password("app"));
         copy.run("restore", "from=shop/db", named);
         assertThat(copy.rows()).isEqualTo("{1}");
-        db.cli("package", "uninstall", "postgresql", "--app-id=copy", "--wipe");
+        db.cli("package", "uninstall", "postgresql", "--app-id=copy", "--wipe", "--yes");
     }
 
     private void damagedBackupsChangeNothing(String history, String time) {

@@ -71,12 +71,12 @@ class PostgresImageSystemTest {
             String backup = type("service postgresql plan start backup --wait")
                     .replaceFirst("(?s).*made the backup (\\S+).*", "$1");
             type("service postgresql shell -- -c 'DROP TABLE t'");
-            type("service postgresql plan start restore --wait -p backup=" + backup);
+            type("service postgresql plan start restore --yes --wait -p backup=" + backup);
             assertThat(type("service postgresql shell -- -c 'TABLE t'")).contains("1234567");
             assertThat(laptop.engine.docker("ps", "--quiet", "--filter", "ancestor=sql"))
                     .hasLineCount(1);
 
-            type("package uninstall postgresql --wipe");
+            type("package uninstall postgresql --wipe --yes");
             laptop.await(
                     "[]",
                     () -> "["

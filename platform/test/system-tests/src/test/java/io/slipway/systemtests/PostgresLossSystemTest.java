@@ -88,7 +88,7 @@ class PostgresLossSystemTest {
         List<Node> lost = List.of(hosts.node("primary"), hosts.node("replica"));
         lost.forEach(node -> node.host().powerOff());
         Stream.of("a5", "a6").forEach(hosts::addAgent);
-        lost.forEach(node -> hosts.service().cli("node", "remove", node.ip(), "--force"));
+        lost.forEach(node -> hosts.service().cli("node", "remove", node.ip(), "--force", "--yes"));
         String advice = "plan start recover -p pod=" + last.name();
         hosts.await(
                 "the advice",

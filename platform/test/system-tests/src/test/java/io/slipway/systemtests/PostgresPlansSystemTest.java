@@ -108,7 +108,7 @@ class PostgresPlansSystemTest {
     @Test
     @Order(6)
     void uninstallingLeavesNoServer() {
-        hosts.service().cli("package", "uninstall", "postgresql", "--wipe", "--wait");
+        hosts.service().cli("package", "uninstall", "postgresql", "--wipe", "--yes", "--wait");
 
         hosts.await(
                 "the end of all servers",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A service of the package's first release goes from Debian's PostgreSQL to version 18. */
+/** A service goes from Debian's PostgreSQL to version 18. */
 @LongTest(guards = "postgresql")
 @SystemTest(part = Part.SERVICES)
 @Needs({Need.POSTGRESQL, Need.POSTGRESQL_18})
@@ -28,7 +28,6 @@ class PostgresUpgradeSystemTest {
                     "package",
                     "install",
                     "postgresql",
-                    "--package-version=0.2.0",
                     "--set=node.count=" + nodes,
                     "--set=node.programs=/usr/lib/postgresql/15/bin:/opt/postgresql-18/bin");
             db.awaitDeployment();
@@ -37,12 +36,7 @@ class PostgresUpgradeSystemTest {
                 removeChecksums(db, folder);
             }
             String password = db.password("app");
-            db.cli(
-                    "package",
-                    "update",
-                    "postgresql",
-                    "--package-version=0.3.0",
-                    "--set=node.programs=/opt/postgresql-18/bin");
+            db.cli("package", "update", "postgresql", "--set=node.programs=/opt/postgresql-18/bin");
             db.awaitDeployment();
             assertThat(db.show("warnings").toString()).contains("upgrade -p version=18");
 

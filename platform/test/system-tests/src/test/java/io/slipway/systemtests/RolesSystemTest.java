@@ -177,7 +177,7 @@ class RolesSystemTest {
         Slipway.await("its second start, with its data", SOON, () -> starts().equals(List.of(2L)) ? true : null);
         cluster.awaitRunning("spread", 2, SOON);
 
-        Slipway.Outcome removed = cluster.cli("node", "remove", node, "--force");
+        Slipway.Outcome removed = cluster.cli("node", "remove", node, "--force", "--yes");
         assertThat(removed.exitCode()).as(removed.err()).isZero();
         Slipway.await("the loss", SOON, () -> hasLostVolume() ? true : null);
         assertThat(hosts("keeper")).as("it waits for a decision").isEmpty();

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A Compose group that releases deployed on {@code slipway up}, after a reboot. Of 0.2.0, {@code home.tar.gz} has log,
- * checkpoints and the persistent volume, and {@code uploads.tar.gz} the engine's volume. {@code home-0.3.0.tar.gz} has
+ * checkpoints and the persistent volume, and {@code uploads.tar.gz} the engine's volume. The later homes have
  * both as named volumes. They are never replaced.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
@@ -39,7 +41,7 @@ class SavedComposeSystemTest {
             servesTheData(laptop);
 
             laptop.shell(
-                            "cd && slipway volume backup /shop/uploads u.tgz --yes && slipway volume restore /shop/uploads u.tgz --yes")
+                            "cd && slipway volume export /shop/uploads u.tgz --yes && slipway volume import /shop/uploads u.tgz --yes")
                     .orFail();
             assertThat(laptop.shell("slipway volume list --orphans").orFail())
                     .contains("the engine's volume shop_uploads");
@@ -47,10 +49,11 @@ class SavedComposeSystemTest {
         }
     }
 
-    @Test
-    void namedVolumesKeepTheirDataThroughAStartAndADeployment(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    void namedVolumesKeepTheirDataThroughAStartAndADeployment(String version, @TempDir Path folder) throws IOException {
         try (Laptop laptop = new Laptop(folder, Laptop.ROOT)) {
-            laptop.shell("cp -r '%s' ~/project && tar -xzf ~/project/home-0.3.0.tar.gz -C ~".formatted(SAVED))
+            laptop.shell("cp -r '%s' ~/project && tar -xzf ~/project/home-%s.tar.gz -C ~".formatted(SAVED, version))
                     .orFail();
             startsAndIsDeployedAgain(laptop);
             assertThat(laptop.shell("slipway volume list /shop").orFail())

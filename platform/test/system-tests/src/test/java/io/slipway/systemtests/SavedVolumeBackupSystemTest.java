@@ -10,18 +10,18 @@ import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A location of backups that release 0.3.0 wrote on {@code slipway up}, with their key. It has the cluster, and
- * restic's repository with two backups of the volume of {@code /shop/db}. The archive is never replaced.
+ * Locations of backups that releases wrote on {@code slipway up}, with their key. Each has the cluster, and
+ * restic's repository with two backups of the volume of {@code /shop/db}. The archives are never replaced.
  */
 @Needs({Need.RESTIC, Need.LINUX})
 @SystemTest(defaultPorts = true)
 class SavedVolumeBackupSystemTest {
-    private static final Path SAVED =
-            Checkout.path("platform/test/system-tests/src/test/resources/saved-volume-backup-0.3.0.tar.gz");
+    private static final Path SAVED = Checkout.path("platform/test/system-tests/src/test/resources");
     private static final String CONTENT = """
             d 750 empty
             l 777 latest tables/rows
@@ -37,9 +37,10 @@ class SavedVolumeBackupSystemTest {
             cat note
             """;
 
-    @Test
-    void restoresALostVolumeAndThenBacksItUpAgain(@TempDir Path folder) {
-        Commands.run("tar", "-xzf", SAVED.toString(), "-C", folder.toString());
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    void restoresALostVolumeAndThenBacksItUpAgain(String version, @TempDir Path folder) {
+        Commands.run("tar", "-xzf", SAVED + "/saved-volume-backup-" + version + ".tar.gz", "-C", folder.toString());
         new TypedCommands(folder, Map.of())
                 .run("cd ..; slipway restore $(ls backups/*.backup | head -n 1) --key-file key --home home");
         try (Slipway cluster = Slipway.up(folder.resolve("home"))) {
@@ -50,17 +51,17 @@ class SavedVolumeBackupSystemTest {
             shell.run("slipway node remove --force --yes " + lost);
             shell.run("slipway backup schedule --to " + folder.resolve("backups") + " --no-volumes");
 
-            assertThat(shell.run("slipway volume recover --lost --yes")).contains("Restored /shop/db");
+            assertThat(shell.run("slipway backup volume restore --lost --yes")).contains("Restored /shop/db");
             assertThat(content(cluster)).isEqualTo(CONTENT + "second\n");
 
-            shell.run("slipway volume recover /shop/db --snapshot 1 --yes");
+            shell.run("slipway backup volume restore /shop/db --snapshot 1 --yes");
             assertThat(content(cluster)).isEqualTo(CONTENT + "first\n");
 
             shell.run("""
                     slipway app exec /shop/db -- sh -c 'echo third >data/note'
                     slipway backup schedule --volumes
                     slipway app exec /shop/db -- rm -r data/note data/tables
-                    slipway volume recover /shop/db --yes
+                    slipway backup volume restore /shop/db --yes
                     """);
             assertThat(content(cluster)).isEqualTo(CONTENT + "third\n");
         }

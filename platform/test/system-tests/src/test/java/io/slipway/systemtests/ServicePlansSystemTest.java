@@ -153,7 +153,7 @@ class ServicePlansSystemTest {
         assertThat(voters()).isEqualTo("dynamic [0, 1, 2]");
         consumersFollowTheirLag();
         resetsTheirGroup();
-        run("package", "uninstall", "kafka", "--wipe");
+        run("package", "uninstall", "kafka", "--wipe", "--yes");
     }
 
     /** 100 messages in one of two partitions, of which the group has read 30. */

@@ -2,7 +2,9 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -50,6 +52,7 @@ class UiContainersSystemTest {
                     "{'id':'db','cpus':0.1,'mem':32,'cmd':'sleep 3600','container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':10}}]}}");
             ui.open("/ui/service/db/-/volumes");
             ui.sees("free on that disk");
+            wipeWithoutTheList();
             cluster.agent.kill();
             giveUpTheVolume(cluster.network.address("node"));
             assertThat(ui.takeFaults()).isEmpty();
@@ -59,6 +62,22 @@ class UiContainersSystemTest {
     private void add(String app) {
         HttpResponse<String> response = slipway.send("POST", "/v2/apps", app.replace('\'', '"'));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    }
+
+    private void wipeWithoutTheList() {
+        ui.page().route(address -> address.contains("/slipway/v1/volumes"), route -> route.abort());
+        ui.ask("Delete");
+        ui.page()
+                .locator("dialog [name=unlisted]")
+                .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
+        ui.field("Delete the data").check();
+        ui.fill("Type", "/db");
+        ui.click("Delete");
+        ui.sees("because the volumes cannot be listed");
+        ui.click("Cancel");
+        ui.page().unrouteAll();
+        ui.page().reload();
+        ui.sees("free on that disk");
     }
 
     private void runAShell() {

@@ -54,7 +54,7 @@ class UpVolumesSystemTest {
             closedFilesAreCopied();
             aBusyContainerIsPausedForItsBackup();
 
-            shell("slipway app remove db --force --wait; slipway app remove web --force --wipe");
+            shell("slipway app remove db --force --wait; slipway app remove web --force --wipe --yes");
             shell("slipway volume remove db --yes");
             laptop.await("There are no", () -> shell("slipway volume list"));
             laptop.await("[]", () -> shell("echo [$(find slipway/agents/*/volumes -mindepth 2 ! -name .staging)]"));
@@ -88,14 +88,14 @@ class UpVolumesSystemTest {
         assertThat(before).startsWith("999:998:700 999:998:700 999:998:600");
         laptop.await("4.8 MiB", () -> shell("slipway volume list db"));
 
-        shell("slipway volume backup db db.tgz --live; slipway volume move db --yes");
+        shell("slipway volume export db db.tgz --live; slipway volume move db --yes");
         laptop.await(before, () -> laptop.in("db", STATE));
 
         laptop.in("db", "echo later >/db/base/rows");
-        assertThat(shell("head -c -4 db.tgz >cut; ! slipway volume restore db cut --yes 2>&1"))
+        assertThat(shell("head -c -4 db.tgz >cut; ! slipway volume import db cut --yes 2>&1"))
                 .contains("incomplete", "is unchanged");
         assertThat(laptop.in("db", "cat /db/base/rows")).isEqualTo("later\n");
-        shell("slipway volume restore db db.tgz --yes");
+        shell("slipway volume import db db.tgz --yes");
         laptop.await(before, () -> laptop.in("db", STATE));
     }
 
@@ -107,7 +107,7 @@ class UpVolumesSystemTest {
         assertThat(laptop.get("/system/events")).containsPattern("paused_ms\\W+[1-9]");
         assertThat(shell("find store -user root; docker ps -qf status=paused")).isEmpty();
         laptop.in("db", "echo later >/db/base/rows");
-        shell("slipway volume recover db --yes");
+        shell("slipway backup volume restore db --yes");
         laptop.await(before, () -> laptop.in("db", STATE));
     }
 }

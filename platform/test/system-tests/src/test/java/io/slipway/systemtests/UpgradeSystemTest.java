@@ -20,12 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three masters and an agent go from a real build of an earlier release to this one, back, and forward again.
+ * Three masters and an agent go from a real build of the last release to this one, back, and forward again.
  * Finalizing then ends the way back, unless both releases have the same format level.
  */
 @Needs(Need.HISTORY)
 @SystemTest(failover = true)
 class UpgradeSystemTest {
+    private static final PreviousRelease RELEASE = PreviousRelease.LAST;
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String FORMAT = "/system/v1/format";
     private static final String TASK = "{\"cmd\":\"sleep 3600\",\"cpus\":0.01,\"mem\":32,\"disk\":0}";
@@ -35,49 +36,21 @@ class UpgradeSystemTest {
 
     private final List<String> written = new ArrayList<>();
     private final Set<String> answers = new HashSet<>();
-    private PreviousRelease release;
-    private int level;
-    private Path previous;
+    private final int level = RELEASE.formatLevel();
+    private final Path previous = RELEASE.unpacked().resolve("bin/slipway");
     private MasterFleet fleet;
     private Map<String, Long> tasks;
 
     @Test
     void rollbackWorksUntilTheUpgradeIsFinalized() {
-        upgradeFrom(PreviousRelease.LAST);
-    }
-
-    @Test
-    @LongTest(guards = "replication")
-    void anUpgradeFromFormatLevelTwoCanGoBackUntilItIsFinalized() {
-        upgradeFrom(PreviousRelease.V0_2);
-    }
-
-    @Test
-    @LongTest(guards = "replication")
-    void anUpgradeMaySkipAReleaseAndStillGoBack() {
-        upgradeFrom(PreviousRelease.V0_1);
-    }
-
-    private void upgradeFrom(PreviousRelease earlier) {
-        release = earlier;
-        level = release.formatLevel();
-        previous = release.unpacked().resolve("bin/slipway");
-        try (MasterFleet started = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"))) {
-            fleet = started;
-            Stream.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"))
-                    .forEach(node -> node.from(previous));
-            fleet.start();
-            put("/v2/apps/web?force=true", TASK);
-            tasks = TaskProcesses.of(leader().awaitRunning("web", 1, SOON));
-            if (release.equals(PreviousRelease.V0_1)) {
-                assertThat(fleet.cli("master", "finalize").err()).contains("the leader runs 0.1.0");
-            }
-
+        try (MasterFleet started = previousFleet()) {
+            started.start();
+            startsATask();
             upgradesOneMasterWhichLeads();
             takesASnapshotAndABackup();
             failsOverToThePreviousReleaseAndRollsBack();
             upgradesAllAndFinalizes();
-            if (release.hasLowerFormatLevel()) {
+            if (RELEASE.hasLowerFormatLevel()) {
                 previousReleaseRefusesTheFinalizedLog();
             } else {
                 previousReleaseStillLeads();
@@ -86,16 +59,69 @@ class UpgradeSystemTest {
         upFinalizesAnOlderHomeAfterABackup();
     }
 
+    /** Release 0.4.0 wrote the backup at format level 3, on a cluster that 0.3.0 had founded. */
+    @Test
+    @LongTest(guards = "replication")
+    void aClusterThatWasNeverFinalizedIsRaisedAndCanStillGoBack() {
+        try (MasterFleet started = previousFleet()) {
+            restoresOnThreeMasters(Path.of("src/test/resources/unfinalized-0.4.0.backup"));
+            startsATask();
+            assertThat(leader().json(FORMAT).path("level").asInt()).isEqualTo(3);
+
+            upgradesOneMasterWhichLeads();
+            assertThat(started.master(0).home().resolve("backups/format-level-3.backup"))
+                    .isNotEmptyFile();
+            takesASnapshotAndABackup();
+            failsOverToThePreviousReleaseAndRollsBack();
+            assertThat(leader().json(FORMAT).path("level").asInt()).isEqualTo(4);
+            assertThat(leader().json("/v2/apps/three/db").at("/app/cmd").asText())
+                    .isEqualTo("exec sleep 600");
+        }
+    }
+
+    private MasterFleet previousFleet() {
+        fleet = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"));
+        Stream.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"))
+                .forEach(node -> node.from(previous));
+        return fleet;
+    }
+
+    private void restoresOnThreeMasters(Path backup) {
+        Commands.run(
+                previous.toString(),
+                "restore",
+                backup.toAbsolutePath().toString(),
+                "--config",
+                fleet.master(0).file().toString());
+        fleet.master(0).start();
+        fleet.agent("a1").start();
+        for (int index = 1; index < MasterFleet.SIZE; index++) {
+            String member = fleet.member(index);
+            RoleProcess joining = fleet.master(index, "joining-" + index, Map.of("join", "true"));
+            fleet.replace(index, joining.from(previous));
+            joining.start();
+            Slipway.await(
+                    "the new master to be added",
+                    SOON,
+                    () -> fleet.cli("master", "add", member).exitCode() == 0 ? true : null);
+        }
+    }
+
+    private void startsATask() {
+        put("/v2/apps/web?force=true", TASK);
+        tasks = TaskProcesses.of(leader().awaitRunning("web", 1, SOON));
+    }
+
     private void upgradesOneMasterWhichLeads() {
         restart(fleet.master(0), Slipway.LAUNCHER);
         makeFirstMasterLead();
         writesAndHasLostNothing("mixed");
-        if (!release.hasLowerFormatLevel()) {
+        if (!RELEASE.hasLowerFormatLevel()) {
             restart(fleet.agent("a1"), Slipway.LAUNCHER);
             assertThat(fleet.run("master", "list").err()).doesNotContain("finalize");
             return;
         }
-        awaitRefusal("runs " + release.version() + ", the leader");
+        awaitRefusal("runs " + RELEASE.version() + ", the leader");
         restart(fleet.agent("a1"), Slipway.LAUNCHER);
         awaitRefusal("reads up to format level " + level);
         assertThat(fleet.run("master", "list").err())
@@ -149,7 +175,7 @@ class UpgradeSystemTest {
     private void upgradesAllAndFinalizes() {
         Stream.of(fleet.master(2), fleet.master(1), fleet.agent("a1")).forEach(node -> restart(node, Slipway.LAUNCHER));
         fleet.master(0).terminate();
-        if (release.hasLowerFormatLevel()) {
+        if (RELEASE.hasLowerFormatLevel()) {
             Slipway.await(
                     "the refusal",
                     SOON,
@@ -186,7 +212,7 @@ class UpgradeSystemTest {
             assertThat(up.json(FORMAT).path("finalized").asBoolean()).isTrue();
             assertThat(up.json("/v2/groups/written").path("apps")).hasSize(2);
             Path backup = home.resolve("backups/format-level-" + level + ".backup");
-            if (release.hasLowerFormatLevel()) {
+            if (RELEASE.hasLowerFormatLevel()) {
                 assertThat(backup).isNotEmptyFile();
             } else {
                 assertThat(backup).doesNotExist();

@@ -138,7 +138,7 @@ class VolumesSystemTest {
                         .body())
                 .contains("cannot shrink from");
 
-        assertThat(slipway.cli("pod", "remove", "pair", "--wipe", "--force", "--wait")
+        assertThat(slipway.cli("pod", "remove", "pair", "--wipe", "--yes", "--force", "--wait")
                         .out())
                 .contains("and its data");
         awaitLines("path", "log");

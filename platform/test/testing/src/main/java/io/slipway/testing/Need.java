@@ -36,7 +36,7 @@ public enum Need {
     HAPROXY("HAProxy (apt-get install haproxy)", programs("/usr/sbin/haproxy")),
     KEEPALIVED("keepalived (apt-get install keepalived)", programs("/usr/sbin/keepalived")),
     LEGO("lego and BIND (apt-get install lego bind9)", programs("lego", "/usr/sbin/named")),
-    HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.V0_1.commit()),
+    HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.LAST.commit()),
     IMAGES(
             "a registry and programs for images (apt-get install docker-registry redis-tools busybox-static)",
             programs("docker-registry", "redis-check-rdb", "busybox")),

@@ -9,23 +9,15 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A release from which clusters are upgraded. It is built once from the Git history, and kept in the user's cache
  * folder. Tests that use it need {@link Need#HISTORY}, and do not change its files.
  */
 public record PreviousRelease(String version, String commit) {
-    /** The last release that writes format level 1. */
-    public static final PreviousRelease V0_1 = new PreviousRelease("0.1.0", "ba52d426219fec2976e7f0a8dc818f6df38d4ca8");
-
-    /** The last release that writes format level 2. */
-    public static final PreviousRelease V0_2 = new PreviousRelease("0.2.0", "4e1e1cf134d5316f91ffa6c3191528d132f4cd16");
-
-    /** The first release that writes format level 3. */
-    public static final PreviousRelease V0_3 = new PreviousRelease("0.3.0", "9603ca026e1efa9640492e3e5832f7f58ce11675");
-
     /** The newest release. */
-    public static final PreviousRelease LAST = V0_3;
+    public static final PreviousRelease LAST = new PreviousRelease("0.4.0", "46463b6cbfe7e501c949d9acdf9b7d1458776041");
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(20);
     private static final String BUILD = """
@@ -49,9 +41,26 @@ public record PreviousRelease(String version, String commit) {
         return built(commit).resolve("slipway-" + version);
     }
 
-    /** Returns the highest format level of the log that it reads. The first release has no file with it. */
+    /** Returns the paths of its sources in these files and folders. */
+    public List<String> files(String... paths) {
+        return git(Stream.concat(Stream.of("ls-tree", "-r", "--name-only", commit), Stream.of(paths)))
+                .lines()
+                .toList();
+    }
+
+    /** Returns the text of one of its sources. */
+    public String read(String path) {
+        return git(Stream.of("show", commit + ":" + path));
+    }
+
+    private static String git(Stream<String> arguments) {
+        return Commands.run(Stream.concat(Stream.of("git", "-C", Checkout.root().toString()), arguments)
+                .toArray(String[]::new));
+    }
+
+    /** Returns the highest format level of the log that it reads. */
     public int formatLevel() {
-        return equals(V0_1) ? 1 : levelIn(unpacked().resolve("format-level"));
+        return levelIn(unpacked().resolve("format-level"));
     }
 
     /** Returns whether this checkout has a higher format level, so that finalizing an upgrade ends the way back. */

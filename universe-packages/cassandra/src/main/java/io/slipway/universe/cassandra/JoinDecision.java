@@ -73,9 +73,8 @@ record JoinDecision(Kind kind, String member, String reason) {
     }
 
     private static Optional<String> lost(RingView ring, Candidate node, Set<String> others) {
-        List<String> down = ring.unreachable().stream()
-                .filter(member -> ring.members().isEmpty() || ring.members().containsKey(member))
-                .toList();
+        List<String> down =
+                ring.unreachable().stream().filter(ring.members()::containsKey).toList();
         return down.contains(node.member)
                 ? Optional.of(node.member)
                 : down.stream().filter(member -> !others.contains(member)).findFirst();
@@ -87,9 +86,6 @@ record JoinDecision(Kind kind, String member, String reason) {
     }
 
     private static Optional<String> obstacle(RingView ring, Candidate node, String member) {
-        if (ring.members().isEmpty()) {
-            return Optional.of("they run an earlier version of this package");
-        }
         if (node.attempts >= MAX_ATTEMPTS) {
             return Optional.of("this node could not take its place in " + node.attempts + " attempts");
         }

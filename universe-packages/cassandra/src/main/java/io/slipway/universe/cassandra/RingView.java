@@ -20,12 +20,12 @@ import java.util.concurrent.TimeoutException;
  * The cluster as one of its nodes sees it.
  *
  * @param unreachable members that do not answer, as {@code address:storage port}
- * @param hostIds the ids of all members; empty if the node is of an earlier version, which does not report them
- * @param racks the racks of all members; empty in the same case
+ * @param hostIds the ids of all members
+ * @param racks the racks of all members
  * @param autoRepair {@link AutoRepair} of the cluster
  * @param members the racks of the members by {@code address:storage port}, without nodes that have not joined
- *     completely; empty if the node is of an earlier version
- * @param changing nodes that join, leave or move, as {@code address:storage port}; empty in the same case
+ *     completely
+ * @param changing nodes that join, leave or move, as {@code address:storage port}
  */
 record RingView(
         List<String> unreachable,
@@ -60,8 +60,7 @@ record RingView(
     }
 
     /**
-     * Makes {@code node} look for members whose data is lost, and remove them. It checks this itself; only an earlier
-     * version trusts the request.
+     * Makes {@code node} look for members whose data is lost, and remove them. It checks this itself.
      *
      * @param member the lost member found here
      */
@@ -76,9 +75,6 @@ record RingView(
                     new NetworkTransport(URI.create(address)).send(request).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (answer.status() == 200) {
                 return parse(Json.parse(answer.text()));
-            }
-            if (answer.status() == 404) {
-                return ofRacks(Set.of()); // an early version of this package
             }
             throw new DiscoveryException("node " + node.index() + " does not report lost members: " + answer.text());
         } catch (ExecutionException | TimeoutException e) {
@@ -123,9 +119,6 @@ record RingView(
      */
     int copiesForTokens(String rack, int wanted) {
         int copies = Math.min(MAX_COPIES, wanted);
-        if (racks.isEmpty()) {
-            return 1;
-        }
         return racks.contains(rack) && racks.size() > 1 ? Math.min(copies, racks.size()) : copies;
     }
 }

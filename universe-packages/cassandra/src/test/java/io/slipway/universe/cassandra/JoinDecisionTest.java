@@ -45,11 +45,10 @@ class JoinDecisionTest {
     }
 
     @Test
-    void lostMemberIsRemovedAfterFailedAttemptsAndByEarlierVersions() {
+    void lostMemberIsRemovedAfterFailedAttempts() {
         RingView ring = ring(RACKS, List.of("lost:1"));
         assertThat(decide(ring, "d", JoinDecision.MAX_ATTEMPTS - 1).kind()).isEqualTo(Kind.REPLACE);
         assertThat(decide(ring, "d", JoinDecision.MAX_ATTEMPTS).kind()).isEqualTo(Kind.REMOVE);
-        assertThat(decide(ring(Map.of(), List.of("lost:1")), "d", 0).reason()).contains("earlier version");
     }
 
     @Test

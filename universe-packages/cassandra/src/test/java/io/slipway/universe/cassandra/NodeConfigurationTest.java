@@ -42,9 +42,14 @@ class NodeConfigurationTest {
         serve("/v2/apps/cassandra", body -> "{\"app\":" + app.get() + "}");
         serve("/ring", lost -> {
             unreachable = lost.isEmpty() ? unreachable : unreachable.replace('"' + lost + '"', "");
-            return "{\"unreachable\":[" + unreachable + "]" + ringFields + "}";
+            return "{\"unreachable\":[" + unreachable + "]" + (ringFields.isEmpty() ? lostRack() : ringFields) + "}";
         });
         frontDoor.start();
+    }
+
+    /** The unreachable member shares its rack, so a node of another rack cannot take its place. */
+    private String lostRack() {
+        return unreachable.isEmpty() ? "" : ",\"members\":{" + unreachable + ":\"far\",\"127.0.0.1:41000\":\"far\"}";
     }
 
     private void serve(String path, UnaryOperator<String> json) {

@@ -24,7 +24,7 @@ class RingViewTest {
                 Set<String> racks = new HashSet<>();
                 for (int node = 0, rest = order; node < 6; node++, rest /= hosts) {
                     String rack = "host" + rest % hosts;
-                    int copies = racks.isEmpty() ? 3 : with(racks).copiesForTokens(rack, 6);
+                    int copies = with(racks).copiesForTokens(rack, 6);
                     assertThat(accepts(racks, rack, copies))
                             .as("%s copies for a node on %s of %s", copies, rack, racks)
                             .isTrue();
@@ -43,6 +43,5 @@ class RingViewTest {
                 .isEqualTo(2);
         assertThat(with(Set.of("r1")).copiesForTokens("r1", 3)).as("one rack").isEqualTo(3);
         assertThat(with(Set.of("a")).copiesForTokens("a", 1)).isEqualTo(1);
-        assertThat(with(Set.of()).copiesForTokens("a", 3)).as("racks unknown").isEqualTo(1);
     }
 }

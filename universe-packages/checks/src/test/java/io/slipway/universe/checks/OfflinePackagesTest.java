@@ -26,14 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SlowTest
 class OfflinePackagesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"E/edge", "P/postgresql", "R/registry"})
+    @ValueSource(strings = {"edge", "postgresql", "registry"})
     void theReleaseHasAllTheirLibraries(String name, @TempDir Path folder) throws IOException {
-        Path releases = Checkout.path("universe-packages/packages/" + name);
-        int newest = 0;
-        while (Files.isDirectory(releases.resolve(String.valueOf(newest + 1)))) {
-            newest++;
-        }
-        LockFile lock = LockFile.parse(Files.readString(releases.resolve(newest + "/node.lock")));
+        Path newest = PackageSource.named(name).folder();
+        LockFile lock = LockFile.parse(Files.readString(newest.resolve("node.lock")));
         Path emptyMirror = Files.writeString(
                 folder.resolve("settings.xml"),
                 "<settings><mirrors><mirror><id>empty</id><mirrorOf>*</mirrorOf><url>" + folder.toUri()
@@ -53,7 +49,7 @@ class OfflinePackagesTest {
         try (Fetcher fetcher = Fetcher.open(config, Clock.system(), Ids.secure())) {
             assertThat(fetcher.store(lock, progress -> {}, new Cancellation())).isNotEmpty();
         }
-        assertThat(Files.readString(releases.resolve(newest + "/resource.json")))
+        assertThat(Files.readString(newest.resolve("resource.json")))
                 .containsOnlyOnce("mvn:")
                 .doesNotContain("://");
     }

@@ -282,6 +282,18 @@ class PackageSourcesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"3, true, 1", "1, true, 0", "3, false, 0"})
+    void edgeWarnsOfACountThatHasNoEffect(int count, boolean everyAgent, int warnings) throws IOException {
+        ObjectNode schema = PackageSource.named("edge").read("config.json");
+        ObjectNode given = Json.object();
+        given.putObject("node").put("count", count).put("every-agent", everyAgent);
+        ObjectNode defaults = Merging.defaults(schema);
+        assertThat(OptionRules.warnings(schema, defaults, Merging.deep(defaults, given), given))
+                .hasSize(warnings)
+                .allMatch(warning -> warning.contains("'node.count' has no effect"));
+    }
+
+    @ParameterizedTest
     @MethodSource("all")
     void newReleasesAskToBeConfined(PackageSource source) throws IOException {
         String released = Files.readString(Checkout.path("universe-packages/released.sha256"));

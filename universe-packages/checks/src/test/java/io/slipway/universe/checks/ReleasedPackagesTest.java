@@ -53,9 +53,26 @@ class ReleasedPackagesTest {
     void eachReleaseHasItsOwnVersion() throws IOException {
         List<String> versions = new ArrayList<>();
         for (PackageSource source : PackageSource.all()) {
-            versions.add(source.name() + " " + source.read("package.json").path("version"));
+            versions.add(source.name() + " "
+                    + source.read("package.json").path("version").asText());
         }
+        versions.addAll(Files.readAllLines(ROOT.resolve("packages/superseded.txt")));
         assertThat(versions).doesNotHaveDuplicates();
+    }
+
+    /** Clusters of the last release run its newest ones, also after a rollback. The docs offer two for Spark 4.1. */
+    @Test
+    void theCatalogueHasOneReleasedFolderOfAPackageAndAtMostOneAfterIt() throws IOException {
+        Map<Path, String> released = released();
+        List<String> kinds = PackageSource.all().stream()
+                .filter(source ->
+                        !source.folder().endsWith("spark/1") && !source.folder().endsWith("spark-connect/0"))
+                .map(source -> source.name()
+                        + (released.containsKey(source.folder().resolve("package.json")) ? " released" : " new"))
+                .toList();
+        assertThat(kinds)
+                .as("delete the earlier folder and its lines in released.sha256, and add it to superseded.txt")
+                .doesNotHaveDuplicates();
     }
 
     @Test

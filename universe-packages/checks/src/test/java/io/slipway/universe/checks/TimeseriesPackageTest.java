@@ -44,7 +44,7 @@ class TimeseriesPackageTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void theOtherAppsStartTogetherWithSchemaWhichAnswersForThem(int index) throws IOException {
+    void theOtherAppsStartTogetherWithSchema(int index) throws IOException {
         JsonNode app = app(index, "{'service':{'name':'shop/ts'}}");
 
         assertThat(app.has("dependencies")).isFalse();

@@ -311,7 +311,6 @@ public final class EdgeProgram {
             case 200 -> Grants.of(Json.parse(response.body()));
             case 403 ->
                 new Grants(List.of(), Map.of(), "this load balancer may not read logins; name it edge or edge/NAME");
-            case 404 -> new Grants(List.of(), Map.of(), "the masters are older than 0.4.0");
             default -> throw new IOException("the cluster has answered " + response.status());
         };
     }

@@ -67,7 +67,7 @@ final class StatusServer {
     /** The status has the routes of all teams, and a greeting can redirect packets. */
     private static void serve(HttpExchange exchange, Page page) throws IOException {
         String login = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "");
-        if (!Environment.password().isEmpty() && !ServiceLogin.accepts(Environment.password(), login)) {
+        if (Environment.password().isEmpty() || !ServiceLogin.accepts(Environment.password(), login)) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"edge\"");
             String message = "ask a master at /service/NAME/status, or log in as " + ServiceLogin.USER
                     + " with the password in the secret NAME/password";

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param host its host name or address ({@code HOST})
  * @param brokerPort for clients ({@code PORT_BROKER})
  * @param controllerPort for the other nodes' metadata traffic ({@code PORT_CONTROLLER})
- * @param namedPort for clients that use the fixed names ({@code PORT_NAMED}); 0 in earlier definitions
+ * @param namedPort for clients that use the fixed names ({@code PORT_NAMED})
  * @param controllers how many nodes shall be controllers, which vote on metadata ({@code KAFKA_NODES}); an instance
  *     beyond them is a broker only
  * @param heapMb of its JVM ({@code KAFKA_HEAP_MB})
@@ -48,7 +48,7 @@ record NodeSettings(
                 task.required("HOST"),
                 task.port("BROKER"),
                 task.port("CONTROLLER"),
-                task.number("PORT_NAMED", 0, 0, 65535),
+                task.port("NAMED"),
                 task.number("KAFKA_NODES", 1, 1, 9),
                 task.number("KAFKA_HEAP_MB", 256, 64, 1 << 20),
                 task.number("KAFKA_NUM_PARTITIONS", 4, 1, 10_000),

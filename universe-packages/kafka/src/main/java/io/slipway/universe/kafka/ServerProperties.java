@@ -30,8 +30,7 @@ final class ServerProperties {
         lines.add("process.roles=" + (quorum.controller() ? "broker,controller" : "broker"));
         lines.add("node.id=" + node.index());
         lines.add(quorum.property());
-        boolean named =
-                node.namedPort() > 0 && !OWN_LISTENERS.matcher(node.more()).find();
+        boolean named = !OWN_LISTENERS.matcher(node.more()).find();
         lines.add("listeners=" + client + (named ? ",NAMED://" + node.host() + ":" + node.namedPort() : "")
                 + (quorum.controller() ? "," + controller : ""));
         lines.add("advertised.listeners=" + client + (named ? ",NAMED://" + namedAddress(node) : ""));

@@ -45,7 +45,7 @@ class KafkaPrepareTest {
         server.start();
     }
 
-    /** Front door and other nodes; an empty text is a node of an earlier version, which does not know the path. */
+    /** Front door and other nodes; an empty text is a 404. */
     private void serve(String path, java.util.function.Supplier<String> text) {
         server.createContext(path, exchange -> {
             byte[] body = text.get().getBytes(StandardCharsets.UTF_8);

@@ -22,7 +22,8 @@ class ServerPropertiesTest {
             "HOST", "127.0.0.2",
             "PORT_BROKER", "31000",
             "PORT_CONTROLLER", "31001",
-            "PORT_HEALTH", "31002");
+            "PORT_HEALTH", "31002",
+            "PORT_NAMED", "31003");
 
     private static NodeSettings node(String... more) {
         Map<String, String> environment = new HashMap<>(ENVIRONMENT);
@@ -54,8 +55,11 @@ class ServerPropertiesTest {
                 .containsEntry("process.roles", "broker,controller")
                 .containsEntry("node.id", "0")
                 .containsEntry("controller.quorum.voters", "0@127.0.0.2:31001")
-                .containsEntry("listeners", "PLAINTEXT://127.0.0.2:31000,CONTROLLER://127.0.0.2:31001")
-                .containsEntry("advertised.listeners", "PLAINTEXT://127.0.0.2:31000")
+                .containsEntry(
+                        "listeners", "PLAINTEXT://127.0.0.2:31000,NAMED://127.0.0.2:31003,CONTROLLER://127.0.0.2:31001")
+                .containsEntry(
+                        "advertised.listeners",
+                        "PLAINTEXT://127.0.0.2:31000,NAMED://kafka-0-broker.kafka.autoip.dcos.thisdcos.directory:9092")
                 .containsEntry("log.dirs", "/sandbox/data/logs")
                 .containsEntry("broker.rack", "r1")
                 .containsEntry("default.replication.factor", "1")
@@ -86,7 +90,7 @@ class ServerPropertiesTest {
         Properties properties = rendered(node("SLIPWAY_INSTANCE_INDEX", "1"), new Voter(0, "a", 1));
         assertThat(properties)
                 .containsEntry("process.roles", "broker")
-                .containsEntry("listeners", "PLAINTEXT://127.0.0.2:31000")
+                .containsEntry("listeners", "PLAINTEXT://127.0.0.2:31000,NAMED://127.0.0.2:31003")
                 .containsEntry("controller.quorum.voters", "0@a:1");
     }
 
@@ -127,10 +131,9 @@ class ServerPropertiesTest {
 
     @Test
     void clientsOfTheFixedNamesGetAddressesThatContainersReach() {
-        assertThat(rendered(node("PORT_NAMED", "31003", "MARATHON_APP_ID", "/data/log"))
-                        .getProperty("advertised.listeners"))
+        assertThat(rendered(node("MARATHON_APP_ID", "/data/log")).getProperty("advertised.listeners"))
                 .endsWith(":31000,NAMED://kafka-0-broker.datalog.autoip.dcos.thisdcos.directory:9092");
-        assertThat(rendered(node("PORT_NAMED", "31003", "HOST", "10.0.0.4")))
+        assertThat(rendered(node("HOST", "10.0.0.4")))
                 .containsEntry("advertised.listeners", "PLAINTEXT://10.0.0.4:31000,NAMED://10.0.0.4:31003");
     }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** Keeps this node in the service's etcd: it joins, or founds one by the rule of {@link Founding}. Thread-safe. */
 final class Membership {
-    /** The field of the report {@code seat} that says whether the watchdog is set. Nodes of 0.2.0 lack it. */
+    /** The field of the report {@code seat} that says whether the watchdog is set. */
     static final String GUARDED = "guarded";
 
     private final NodeSettings node;
@@ -97,7 +97,7 @@ final class Membership {
     private void join(Instance other, Etcd.Members members, App app) throws IOException {
         Etcd peer = etcdOf(other);
         boolean guarded =
-                reportOf(other).map(seat -> seat.get(GUARDED).flag(true)).orElse(false);
+                reportOf(other).map(seat -> seat.get(GUARDED).flag(false)).orElse(false);
         String url = EtcdServer.peerUrl(node.self());
         switch (MembershipRules.towards(members, url, seatedIn(), guarded)) {
             case WAIT -> {}

@@ -69,19 +69,12 @@ final class CassandraChunkTables implements ChunkTables {
 
     private final Cql cql;
     private final long writer = UUID.randomUUID().getLeastSignificantBits();
-    private final boolean exist;
     private final BoundedClock clock = new BoundedClock(InstantSource.system(), System::nanoTime);
     private CompletableFuture<State> lastRead = CompletableFuture.completedFuture(ONLY_ROWS);
     private boolean readWaits;
 
     CassandraChunkTables(Cql cql) {
         this.cql = cql;
-        exist = cql.hasTable("storage");
-    }
-
-    /** Whether they existed at the start. The batch program also runs on the tables of an earlier release. */
-    boolean exist() {
-        return exist;
     }
 
     /** The time for versions and segments. */
@@ -92,7 +85,7 @@ final class CassandraChunkTables implements ChunkTables {
     /** Callers that come during a read share the next one. */
     @Override
     public synchronized CompletableFuture<State> state() {
-        if (exist && !readWaits) {
+        if (!readWaits) {
             readWaits = true;
             lastRead = lastRead.handle((state, error) -> true).thenCompose(ended -> readState());
         }

@@ -1,138 +1,47 @@
 package io.slipway.pipeline.timeseries.cassandra;
 
-import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
-import com.datastax.oss.driver.api.core.cql.BatchStatement;
-import com.datastax.oss.driver.api.core.cql.BatchType;
-import com.datastax.oss.driver.api.core.cql.BatchableStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import io.slipway.pipeline.timeseries.chunks.RowStorage;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
-import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
-import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.TextOrder;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
-import io.slipway.pipeline.timeseries.core.Writes;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
- * One row for each point, in the tables of releases before 0.3.0. The index tables {@code buckets} and {@code series}
- * keep their entries after a deletion, because writers remember what they have added. Thread-safe.
+ * Reads the tables of {@code V1__points.sql} and {@code series_ends}. The index tables {@code buckets} and
+ * {@code series} have kept their entries after a deletion. Thread-safe.
  */
 final class CassandraRows implements RowStorage {
     private static final int READ_AHEAD = 16;
 
-    /** Below the 50 KiB at which Cassandra refuses a batch by default. */
-    private static final int BATCH_BYTES = 36 * 1024;
-
-    private static final String PARTITION = " WHERE series = ? AND bucket = ?";
+    /** In the order in which they are dropped: without the first, the others mean nothing. */
+    private static final List<String> TABLES = List.of("points", "series_ends", "series", "buckets");
 
     /** @param series a {@link Series#text} */
     private record Partition(String series, Instant bucket) {}
 
     private final Cql cql;
-    private final LongSupplier timestamps;
-    private final Written indexed = new Written();
+    private final Keyspace keyspace;
 
-    /** @param timestamps rising microseconds since 1970 */
-    CassandraRows(Cql cql, LongSupplier timestamps) {
+    CassandraRows(Cql cql, Keyspace keyspace) {
         this.cql = cql;
-        this.timestamps = timestamps;
-    }
-
-    private static String table(Track track) {
-        return track.ends() ? "%s.series_ends" : "%s.points";
-    }
-
-    @Override
-    public CompletionStage<Void> write(Track track, List<StoredPoint> points) {
-        long nowUs = timestamps.getAsLong();
-        Map<Partition, Points.Builder> partitions = new LinkedHashMap<>();
-        for (StoredPoint point : points) {
-            partitions
-                    .computeIfAbsent(new Partition(point.series(), start(point.atMs())), key -> new Points.Builder(1))
-                    .add(point.atMs(), point.value(), point.detail(), point.versionUs());
-        }
-        List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
-        partitions.forEach((partition, added) -> {
-            long hash = Tags.hash(partition.series + partition.bucket.toEpochMilli());
-            if (!indexed.contains(hash)) {
-                writes.add(() -> index(track.metric(), partition).thenRun(() -> indexed.add(hash)));
-            }
-            batches(added.build()).forEach(batch -> writes.add(() -> insert(track, partition, batch, nowUs)));
-        });
-        return Writes.all(writes);
-    }
-
-    private static List<Points> batches(Points points) {
-        List<Points> batches = new ArrayList<>();
-        int from = 0;
-        int bytes = 0;
-        for (int i = 0; i < points.size(); i++) {
-            bytes += points.detail(i).length() + StoredPoint.ROW_BYTES;
-            if (bytes >= BATCH_BYTES || i + 1 == points.size()) {
-                batches.add(points.slice(from, i + 1));
-                from = i + 1;
-                bytes = 0;
-            }
-        }
-        return batches;
-    }
-
-    private CompletableFuture<?> index(String metric, Partition partition) {
-        return cql.start(
-                "BEGIN UNLOGGED BATCH INSERT INTO %s.buckets (metric, bucket) VALUES (?, ?);"
-                        + " INSERT INTO %s.series (metric, bucket, series) VALUES (?, ?, ?); APPLY BATCH",
-                insert -> insert.bind(metric, partition.bucket, metric, partition.bucket, partition.series));
-    }
-
-    /** Binds encoded bytes: what all rows share is encoded once, and a string much faster than in the driver. */
-    private CompletableFuture<?> insert(Track track, Partition partition, Points points, long nowUs) {
-        ByteBuffer series = text(partition.series);
-        ByteBuffer bucket = whole(partition.bucket.toEpochMilli());
-        String columns = " (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?) USING TIMESTAMP ?";
-        return cql.start("INSERT INTO " + table(track) + columns, insert -> {
-            List<BatchableStatement<?>> rows = new ArrayList<>(points.size());
-            for (int i = 0; i < points.size(); i++) {
-                rows.add(insert.boundStatementBuilder()
-                        .setBytesUnsafe(0, series)
-                        .setBytesUnsafe(1, bucket)
-                        .setBytesUnsafe(2, whole(points.time(i)))
-                        .setBytesUnsafe(3, text(points.detail(i)))
-                        .setBytesUnsafe(
-                                4, TypeCodecs.DECIMAL.encode(points.value(i).asDecimal(), ProtocolVersion.DEFAULT))
-                        .setBytesUnsafe(5, whole(points.version(i) == 0 ? nowUs : points.version(i)))
-                        .build());
-            }
-            return rows.size() == 1 ? rows.get(0) : BatchStatement.newInstance(BatchType.UNLOGGED, rows);
-        });
+        this.keyspace = keyspace;
     }
 
     @Override
@@ -142,8 +51,9 @@ final class CassandraRows implements RowStorage {
         partitions.sort(Comparator.comparing(Partition::series, TextOrder::compare));
         Iterator<Partition> unread = partitions.iterator();
         Deque<Read> reads = new ArrayDeque<>();
-        String select = "SELECT at, detail, value, WRITETIME(value) FROM " + table(track) + PARTITION
-                + " AND at >= ? AND at <= ?";
+        String select =
+                "SELECT at, detail, value, WRITETIME(value) FROM %s." + (track.ends() ? "series_ends" : "points")
+                        + " WHERE series = ? AND bucket = ? AND at >= ? AND at <= ?";
         Instant from = Instant.ofEpochMilli(selection.startMs());
         Instant to = Instant.ofEpochMilli(selection.endMs());
         return new Cursor(() -> {
@@ -178,13 +88,6 @@ final class CassandraRows implements RowStorage {
         return points.build();
     }
 
-    @Override
-    public Set<String> series(Track track, Selection selection) {
-        return partitions(track, selection).stream()
-                .map(partition -> Series.tagsOf(partition.series))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
     private List<Partition> partitions(Track track, Selection selection) {
         List<Partition> partitions = new ArrayList<>();
         for (Bucket bucket : buckets(track, selection.startMs(), selection.endMs())) {
@@ -200,33 +103,6 @@ final class CassandraRows implements RowStorage {
                     });
         }
         return partitions;
-    }
-
-    @Override
-    public void delete(Track track, List<Deletion> deletions) {
-        List<Supplier<CompletableFuture<?>>> writes = new ArrayList<>();
-        deletions.forEach(deletion -> writes.add(() -> delete(track, deletion)));
-        StoreException.await(Writes.all(writes));
-    }
-
-    private CompletableFuture<?> delete(Track track, Deletion one) {
-        String from = "DELETE FROM " + table(track);
-        String series = Tags.escaped(track.metric()) + "{" + one.series() + "}";
-        Instant bucket = start(one.firstMs());
-        Instant first = Instant.ofEpochMilli(one.firstMs());
-        Instant last = Instant.ofEpochMilli(one.lastMs());
-        if (one.versionUs() != Deletion.ANY_VERSION) {
-            return cql.start(
-                    from + " USING TIMESTAMP ?" + PARTITION + " AND at = ? AND detail = ?",
-                    delete -> delete.bind(one.versionUs(), series, bucket, first, one.firstDetail()));
-        }
-        return one.lastDetail() == null
-                ? cql.start(
-                        from + PARTITION + " AND at >= ? AND at <= ?",
-                        delete -> delete.bind(series, bucket, first, last))
-                : cql.start(
-                        from + PARTITION + " AND (at, detail) >= (?, ?) AND (at, detail) <= (?, ?)",
-                        delete -> delete.bind(series, bucket, first, one.firstDetail(), last, one.lastDetail()));
     }
 
     @Override
@@ -249,18 +125,13 @@ final class CassandraRows implements RowStorage {
 
     @Override
     public void drop() {
-        List.of("points", "series_ends", "series", "buckets").forEach(cql::dropTable);
+        keyspace.change(TABLES.stream()
+                .filter(keyspace.tables()::contains)
+                .map(table -> "DROP TABLE IF EXISTS %s." + table)
+                .toList());
     }
 
     private static Instant start(long atMs) {
         return Instant.ofEpochMilli(Bucket.of(atMs).startMs());
-    }
-
-    private static ByteBuffer text(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static ByteBuffer whole(long number) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(0, number);
     }
 }

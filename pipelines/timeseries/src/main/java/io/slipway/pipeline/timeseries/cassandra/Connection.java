@@ -37,9 +37,10 @@ final class Connection {
                     "cannot connect to Cassandra at " + address.nodes() + ": cannot resolve any of these names",
                     new java.net.UnknownHostException(address.nodes()));
         }
-        // The package cassandra then refuses to restore chunks: a compaction would take a half-loaded log for all.
+        // The package cassandra then refuses a restore: a compaction or a migration would take a half-loaded table for
+        // all. Every backup of a pipeline has rows in this one.
         CqlSessionBuilder session =
-                CqlSession.builder().withApplicationName("no-restore:" + address.keyspace() + ".chunk_manifests");
+                CqlSession.builder().withApplicationName("no-restore:" + address.keyspace() + ".flyway_schema_history");
         if (!address.password().isEmpty()) {
             session.withAuthCredentials(address.user(), address.password());
         }

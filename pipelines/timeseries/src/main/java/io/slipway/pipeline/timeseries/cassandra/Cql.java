@@ -4,10 +4,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.slipway.pipeline.timeseries.core.StoreException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Runs statements in a keyspace, whose name they have as {@code %s}. Each is prepared at its first use, because a
- * keyspace only has the tables of its format and release. Errors are {@link StoreException}s. Thread-safe.
+ * keyspace only has the tables of its format. Errors are {@link StoreException}s. Thread-safe.
  */
 final class Cql {
     private final CqlSession session;
@@ -86,12 +84,6 @@ final class Cql {
     boolean hasTable(String table) {
         return !all("SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?", keyspace, table)
                 .isEmpty();
-    }
-
-    void dropTable(String table) {
-        var drop = SimpleStatement.newInstance("DROP TABLE IF EXISTS " + keyspace + "." + table);
-        StoreException.await(converted(
-                session.executeAsync(drop.setTimeout(Duration.ofMinutes(2))).toCompletableFuture()));
     }
 
     private <T> CompletableFuture<T> converted(CompletableFuture<T> result) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Who uses a keyspace. Rows stay after an uninstall, as the points do. The table is no migration: it is written before
- * the first one, and the history stays as earlier releases expect it. Throws {@link StoreException}s. Thread-safe.
+ * Who uses a keyspace. Rows stay after an uninstall, as the points do. The table is no migration, because it is
+ * written before the first one. Throws {@link StoreException}s. Thread-safe.
  */
 public final class InstallationTable {
     private static final String NAME = "installations";

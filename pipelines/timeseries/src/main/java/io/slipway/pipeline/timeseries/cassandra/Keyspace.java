@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** A connection for a keyspace, which can create it and its tables. Throws {@link StoreException}s. Thread-safe. */
@@ -46,12 +45,10 @@ public final class Keyspace implements AutoCloseable {
                             + " Cassandra has only " + nodes + " in " + address.datacenter() + " yet",
                     new IllegalStateException("too few nodes"));
         }
-        change(
-                List.of(
-                        "CREATE KEYSPACE IF NOT EXISTS %s WITH replication = {'class': 'NetworkTopologyStrategy', '"
-                                + address.datacenter() + "': " + replicas + "}",
-                        "CREATE TABLE IF NOT EXISTS %s.migrator (name text PRIMARY KEY, holder text)"),
-                cql -> {});
+        change(List.of(
+                "CREATE KEYSPACE IF NOT EXISTS %s WITH replication = {'class': 'NetworkTopologyStrategy', '"
+                        + address.datacenter() + "': " + replicas + "}",
+                "CREATE TABLE IF NOT EXISTS %s.migrator (name text PRIMARY KEY, holder text)"));
     }
 
     /** Who uses a keyspace of this Cassandra, over the same connection. */
@@ -76,19 +73,16 @@ public final class Keyspace implements AutoCloseable {
     }
 
     /** Whether a query finds anything. It has the name of the keyspace as {@code %s}. */
-    public boolean finds(String cql) {
+    private boolean finds(String cql) {
         return run(cql).one() != null;
     }
 
-    /** Runs statements, which have the name of the keyspace as {@code %s}, and calls {@code before} for each. */
-    public void change(List<String> statements, Consumer<String> before) {
+    /** Runs statements, which have the name of the keyspace as {@code %s}. */
+    void change(List<String> statements) {
         // Otherwise the driver waits a second after each change of a table, and then reads all tables of all keyspaces.
         session.setSchemaMetadataEnabled(false);
         try {
-            for (String cql : statements) {
-                before.accept(cql);
-                run(cql);
-            }
+            statements.forEach(this::run);
         } finally {
             session.setSchemaMetadataEnabled(null);
         }

@@ -20,13 +20,11 @@ public final class Lease implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
     private static final Duration DURATION = Duration.ofSeconds(20);
     private static final Duration RENEWAL = Duration.ofSeconds(4);
-    private static final Duration LONG = Duration.ofMinutes(5);
 
     private final Keyspace keyspace;
     private final String holder;
     private final ScheduledExecutorService renewals =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("lease"));
-    private Duration duration = DURATION;
 
     private Lease(Keyspace keyspace, String holder) {
         this.keyspace = keyspace;
@@ -49,18 +47,12 @@ public final class Lease implements AutoCloseable {
 
     /** Renews it now. Throws if it has run out, because another holder may have changed the tables meanwhile. */
     public synchronized void renew() {
-        if (!keyspace.run("UPDATE %s.migrator USING TTL " + duration.toSeconds() + " SET holder = '" + holder
+        if (!keyspace.run("UPDATE %s.migrator USING TTL " + DURATION.toSeconds() + " SET holder = '" + holder
                         + "' WHERE name = 'schema' IF holder = '" + holder + "'")
                 .wasApplied()) {
             throw StoreException.retry(
                     "the lease on keyspace " + keyspace.address().keyspace() + " has run out");
         }
-    }
-
-    /** For work that cannot {@link #renew} before each step: it then outlasts a stall of Cassandra or the holder. */
-    public synchronized void prolong() {
-        duration = LONG;
-        renew();
     }
 
     private void tryToRenew() {

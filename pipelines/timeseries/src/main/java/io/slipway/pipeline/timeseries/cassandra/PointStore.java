@@ -3,11 +3,11 @@ package io.slipway.pipeline.timeseries.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.slipway.pipeline.timeseries.chunks.ChunkStorage;
 import io.slipway.pipeline.timeseries.chunks.Conversion;
-import io.slipway.pipeline.timeseries.chunks.ConvertibleStorage;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Losses;
+import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -33,7 +34,7 @@ import java.util.function.Supplier;
 public final class PointStore implements Store, AutoCloseable {
     private final CqlSession session;
     private final String keyspace;
-    private final boolean ownsSession;
+    private final Runnable disconnect;
     private final RollupStore rollups;
     private final SinkReports sinkReports;
     private final FuturePoints future = new FuturePoints(InstantSource.system());
@@ -43,22 +44,24 @@ public final class PointStore implements Store, AutoCloseable {
     private final CassandraRows rows;
     private final CassandraChunkTables tables;
     private final ChunkStorage chunks;
-    private final ConvertibleStorage storage;
     private final ExecutorService compactions = Executors.newSingleThreadExecutor(Daemons.named("compaction"));
 
-    private PointStore(CqlSession session, String keyspace, boolean ownsSession) {
-        this.ownsSession = ownsSession;
-        this.session = session;
-        this.keyspace = keyspace;
+    private PointStore(Keyspace connection, Runnable disconnect) {
+        this.disconnect = disconnect;
+        session = connection.session();
+        keyspace = connection.address().keyspace();
         var cql = new Cql(session, keyspace);
-        if (!cql.hasTable("tags")) {
-            throw StoreException.retry("keyspace " + keyspace + " does not exist, or has no tables of a pipeline yet");
+        if (!cql.hasTable("storage")) {
+            throw cql.hasTable("tags")
+                    ? notMigrated()
+                    : StoreException.retry(
+                            "keyspace " + keyspace + " does not exist, or has no tables of a pipeline yet");
         }
         rollups = new RollupStore(session, keyspace);
         sinkReports = new SinkReportStore(session, keyspace);
         metrics = new MetricTable(session, keyspace);
         tags = new TagTable(cql);
-        rows = new CassandraRows(cql, session.getContext().getTimestampGenerator()::next);
+        rows = new CassandraRows(cql, connection);
         tables = new CassandraChunkTables(cql);
         chunks = new ChunkStorage(
                 tables,
@@ -66,50 +69,61 @@ public final class PointStore implements Store, AutoCloseable {
                 () -> UUID.randomUUID().getLeastSignificantBits(),
                 compactions,
                 ChunkStorage.LOG_WEIGHT);
-        storage = new ConvertibleStorage(rows, chunks, tables);
-        storage.format();
     }
 
     /**
-     * Connects.
+     * Connects, for a program that reads points and is no part of the pipeline.
      *
-     * @throws StoreException if no node responds or the tables do not exist
+     * @throws StoreException if no node responds, or the points are not in chunks yet
      */
     public static PointStore open(StoreAddress address) {
-        CqlSession session = Connection.open(address);
+        Keyspace keyspace = Keyspace.open(address);
         try {
-            return new PointStore(session, address.keyspace(), true);
+            return open(
+                    keyspace,
+                    keyspace::close,
+                    store -> StoreException.await(store.tables.state()).format().hasChunks());
         } catch (RuntimeException e) {
-            session.close();
-            throw Connection.failure("keyspace " + address.keyspace() + " at " + address.nodes(), e);
+            keyspace.close();
+            throw e;
         }
     }
 
     /**
      * Opens it for writing, over a connection that stays the caller's.
      *
-     * @param migration is run first if the keyspace has the tables of an earlier release
-     * @throws StoreException if no node responds or the tables do not exist
+     * @throws StoreException if no node responds, or the keyspace is not migrated yet
      */
-    public static PointStore open(Keyspace keyspace, Runnable migration) {
-        String name = keyspace.address().keyspace();
-        Set<String> tables = keyspace.tables();
-        if (tables.contains("tags") && !tables.contains("storage")) {
-            migration.run();
-        }
-        return convertErrors("keyspace " + keyspace.address(), () -> {
-            var store = new PointStore(keyspace.session(), name, false);
-            if (!store.tables.exist()) {
-                throw StoreException.retry("another program is adding tables to keyspace " + name);
-            }
+    public static PointStore open(Keyspace keyspace) {
+        return open(keyspace, () -> {}, store -> {
             store.layouts(); // cannot fail after its first success
+            return store.conversion().isDone();
+        });
+    }
+
+    /** As {@link #open(Keyspace)}, but in any format, so only its {@link #conversion} may be used. */
+    public static PointStore toConvert(Keyspace keyspace) {
+        return open(keyspace, () -> {}, store -> true);
+    }
+
+    private static PointStore open(Keyspace keyspace, Runnable disconnect, Predicate<PointStore> usable) {
+        return convertErrors("keyspace " + keyspace.address(), () -> {
+            var store = new PointStore(keyspace, disconnect);
+            if (!usable.test(store)) {
+                throw store.notMigrated();
+            }
             return store;
         });
     }
 
+    private StoreException notMigrated() {
+        return StoreException.retry("keyspace " + keyspace + " is not migrated yet. The pipeline's app schema does that"
+                + " when it starts, and 'slipway health' shows the progress; if it shows none, restart that app");
+    }
+
     @Override
-    public ConvertibleStorage storage() {
-        return storage;
+    public Storage storage() {
+        return chunks;
     }
 
     /** See {@link ChunkStorage#upkeep}. */
@@ -117,7 +131,7 @@ public final class PointStore implements Store, AutoCloseable {
         return chunks.upkeep(compactAfter, keepReplaced);
     }
 
-    /** The steps from rows to chunks. */
+    /** The migration of its points. */
     public Conversion conversion() {
         return new Conversion(this, rows, chunks, tables);
     }
@@ -168,7 +182,7 @@ public final class PointStore implements Store, AutoCloseable {
     /** Concurrently: the write only succeeds if both parts do, and is repeated otherwise. */
     private CompletionStage<Void> write(List<StoredPoint> points, Function<String, Track> trackOf) {
         Map<Track, List<StoredPoint>> tracks = Track.group(points, trackOf);
-        return storage.write(tracks)
+        return chunks.write(tracks)
                 .runAfterBoth(tags.add(points), () -> tracks.keySet().forEach(one -> metrics.onWritten(one.metric())));
     }
 
@@ -217,9 +231,7 @@ public final class PointStore implements Store, AutoCloseable {
     @Override
     public void close() {
         compactions.shutdownNow();
-        if (ownsSession) {
-            session.close();
-        }
+        disconnect.run();
     }
 
     private static <T> T convertErrors(String action, Supplier<T> work) {

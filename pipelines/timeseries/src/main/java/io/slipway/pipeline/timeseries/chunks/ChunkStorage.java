@@ -83,16 +83,6 @@ public final class ChunkStorage implements Storage {
         return new Upkeep(sharedReader, log, compactor, cleaner, compactAfter, 2 * logWeight);
     }
 
-    /** Reads the format, which decides where later writes go. */
-    CompletableFuture<StorageFormat> format() {
-        return log.state().thenApply(ChunkTables.State::format);
-    }
-
-    /** The format that was last seen; costs nothing. */
-    StorageFormat lastFormat() {
-        return log.lastFormat();
-    }
-
     @Override
     public CompletionStage<Void> write(Track track, List<StoredPoint> points) {
         return write(Map.of(track, points));
@@ -105,12 +95,10 @@ public final class ChunkStorage implements Storage {
         Map<Track, List<StoredPoint>> shared = new LinkedHashMap<>();
         Set<Track> notices = Collections.synchronizedSet(new LinkedHashSet<>());
         List<Supplier<CompletableFuture<?>>> own = new ArrayList<>();
-
         tracks.forEach((track, points) -> {
             if (shares && SharedEntries.takes(points)) {
                 shared.put(track, points);
             } else {
-
                 own.add(prepare(track, points, state -> {
                     if (sharedWriter.needsNotice(track, state)) {
                         notices.add(track);
@@ -199,6 +187,18 @@ public final class ChunkStorage implements Storage {
             StoreException.await(log.append(track, entries, weight, state -> {}));
         }
         sharedWriter.announce(track);
+    }
+
+    /** A whole bucket is removed without reading its chunks, so also if they are damaged. */
+    @Override
+    public void deleteInBucket(Track track, Selection selection) {
+        Bucket bucket = Bucket.of(selection.startMs());
+        if (selection.equals(Selection.ALL.in(bucket))) {
+            StoreException.await(tables.state()).requireMigrated();
+            clear(track, bucket);
+        } else {
+            Storage.super.deleteInBucket(track, selection);
+        }
     }
 
     /**

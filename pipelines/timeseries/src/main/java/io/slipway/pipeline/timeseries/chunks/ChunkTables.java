@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.chunks;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,15 @@ public interface ChunkTables {
      *
      * @param sealed changes up to this version may have been compacted, so one that arrives now would be overlooked
      */
-    record State(StorageFormat format, long sealed) {}
+    record State(StorageFormat format, long sealed) {
+        /** For programs that ran while the keyspace was replaced: a conversion would overwrite their changes. */
+        void requireMigrated() {
+            if (format != StorageFormat.SHARED_LOG) {
+                throw StoreException.retry(
+                        "the keyspace was emptied or restored from a backup, and has to be migrated first");
+            }
+        }
+    }
 
     /** The writer of the checkpoints of the shared log. Processes have positive numbers. */
     long CHECKPOINTS = 0;

@@ -55,11 +55,10 @@ final class Compactor {
      * @param maxRewritten the weight of segments that one step rewrites only to have fewer of them
      */
     void compact(Track track, long maxRewritten) {
-        // Before its rows are copied, a bucket would lose its deletions.
-        boolean converting = !StoreException.await(tables.state()).format().hasChunks();
-        List<Manifest> due = shared.view().manifests(track).stream()
-                .filter(one -> one.hasLog() && (!converting || one.hasRows()))
-                .toList();
+        // A restore can bring back a keyspace whose rows are being copied, and its buckets would lose their deletions.
+        StoreException.await(tables.state()).requireMigrated();
+        List<Manifest> due =
+                shared.view().manifests(track).stream().filter(Manifest::hasLog).toList();
         if (due.isEmpty()) {
             return;
         }

@@ -4,7 +4,6 @@ import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
-import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -13,77 +12,80 @@ import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToLongBiFunction;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a keyspace from rows to chunks while it is used: {@link #copy}, {@link #verify}, {@link #dropRows}. Each
- * step can be interrupted and repeated. Not thread-safe.
+ * Brings the points of a keyspace from each earlier {@link StorageFormat} to the last one. What is left to do follows
+ * from the keyspace alone, so it can be killed anywhere, and a restored keyspace takes the same path.
  *
- * @param store uses the other three
+ * <p>Programs of release 0.4.0 may use the keyspace meanwhile. They read the format after each change of a row. So
+ * either the copy finds that change in the rows, or they make it in the chunks too. Not thread-safe.
+ *
+ * @param store uses the chunks
  */
 public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, ChunkTables tables) {
     private static final int MAX_LOOKS = 3;
 
-    /** Gets the number of finished buckets often. May throw to stop the step. */
+    /** Gets the number of finished buckets often. May throw to stop the conversion. */
     @FunctionalInterface
     public interface Progress {
-        void report(long done, long total);
+        /** @param phase {@code copied} or {@code verified} */
+        void report(String phase, long done, long total);
+    }
+
+    /** Whether programs may use the keyspace. While rows are left, a run would bring back what they delete. */
+    public boolean isDone() {
+        // The rows first: a restored keyspace with rows can lack the table for the format.
+        return !rows.exists() && format() == StorageFormat.SHARED_LOG;
     }
 
     /**
-     * Copies the buckets that are not copied yet, and then makes all programs use chunks. Returns the points copied.
+     * Copies the rows, switches all programs to chunks with the shared log, looks for each row there, and drops the
+     * rows.
+     *
+     * @return how many rows it had to add after the switch. If there are any, something may still write them: nothing
+     *     is dropped, and the caller runs it again
      */
-    public long copy(Progress progress) {
-        if (format().hasChunks()) {
-            return 0;
+    public long run(Progress progress) {
+        if (!format().hasChunks() && rows.exists()) {
+            tables.advance(StorageFormat.CONVERTING);
+            forEachPlace("copied", progress, this::copy);
         }
-        tables.advance(StorageFormat.CONVERTING);
-        long copied = forEachPlace(progress, (place, alive) -> {
-            long points = copy(place, alive);
-            if (!place.track().ends()) {
-                // The copy can have read a point before a correction removed it from the rows and then failed.
-                store.removeSuperseded(place.track().metric(), place.bucket());
-            }
-            return points;
-        });
-        tables.advance(StorageFormat.CHUNKS);
-        tables.tracks().keySet().forEach(chunks::compact);
-        return copied;
+        tables.advance(StorageFormat.SHARED_LOG);
+        var added = new LongAdder();
+        if (rows.exists()) {
+            tables.tracks().keySet().forEach(chunks::compact);
+            forEachPlace("verified", progress, (place, alive) -> added.add(verify(place, alive)));
+        }
+        if (added.sum() == 0) {
+            rows.drop();
+        }
+        return added.sum();
     }
 
-    private long copy(Place place, Runnable alive) {
-        if (manifest(place).hasRows() || (place.track().ends() && !rowsOf(place).hasNext())) {
-            return 0;
+    private void copy(Place place, Runnable alive) {
+        Manifest before = manifest(place);
+        if (before.hasRows() || (place.track().ends() && !rowsOf(place).hasNext())) {
+            return;
         }
-        long[] points = {0};
+        before.segments().stream()
+                .filter(killed -> killed.state() == Segment.State.WRITING)
+                .forEach(killed -> tables.save(place.track(), place.bucket(), killed.in(Segment.State.DISCARDED)));
         chunks.replace(
                 place.track(),
                 place.bucket(),
                 () -> currentRowsOf(place).map(chunk -> {
                     alive.run();
-                    points[0] += chunk.count();
                     return chunk;
                 }));
         if (!manifest(place).hasRows()) {
-            throw StoreException.retry("another installation has stopped the copy of metric "
-                    + place.track().metric() + "; start the plan again");
-        }
-        return points[0];
-    }
-
-    /** Gives up the copies that a killed process has left, since single points of their buckets cannot be deleted. */
-    public void abandonCopies() {
-        if (format() != StorageFormat.CONVERTING) {
-            return;
-        }
-        for (Track track : tables.tracks().keySet()) {
-            for (Manifest manifest : tables.manifests(track)) {
-                manifest.segments().stream()
-                        .filter(one -> manifest.isCopyingRows() && one.state() == Segment.State.WRITING)
-                        .forEach(one -> tables.save(track, manifest.bucket(), one.in(Segment.State.DISCARDED)));
-            }
+            throw StoreException.retry("another program has stopped the copy of metric "
+                    + place.track().metric());
         }
     }
 
@@ -91,50 +93,22 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
         return tables.manifest(place.track(), place.bucket());
     }
 
-    /**
-     * Looks for each row in the chunks, and adds those that are missing: a program that knows no chunks wrote them, or
-     * a write that failed half-way. Returns their number.
-     */
-    public long verify(Progress progress) {
-        requireChunks();
-        return !rows.exists()
-                ? 0
-                : forEachPlace(progress, (place, alive) -> {
-                    long added = 0;
-                    Cursor stored = chunks.scan(place.track(), Selection.ALL.in(place.bucket()));
-                    for (Cursor expected = rowsOf(place); expected.hasNext(); alive.run()) {
-                        Chunk missing = stored.filter(expected.next(), false);
-                        added += missing == null ? 0 : add(place.track(), missing);
-                    }
-                    // Rows do not get the corrections since the copy, and one that failed may only have reached rows.
-                    return place.track().ends()
-                            ? added
-                            : Math.max(
-                                    0,
-                                    added - store.removeSuperseded(place.track().metric(), place.bucket()));
-                });
-    }
-
-    /** The last step for rows. */
-    public void dropRows() {
-        requireChunks();
-        rows.drop();
-    }
-
-    /** Makes all programs use the shared log. Those of release 0.3.0 fail from then on. */
-    public void shareLog() {
-        requireChunks();
-        tables.advance(StorageFormat.SHARED_LOG);
+    /** Adds the rows that the chunks lack, such as those of a write that failed half-way. Returns their number. */
+    private long verify(Place place, Runnable alive) {
+        long added = 0;
+        Cursor stored = chunks.scan(place.track(), Selection.ALL.in(place.bucket()));
+        for (Cursor expected = rowsOf(place); expected.hasNext(); alive.run()) {
+            Chunk missing = stored.filter(expected.next(), false);
+            added += missing == null ? 0 : add(place.track(), missing);
+        }
+        // Rows do not get the corrections since the copy, and one that failed may only have reached rows.
+        return place.track().ends()
+                ? added
+                : Math.max(0, added - store.removeSuperseded(place.track().metric(), place.bucket()));
     }
 
     private StorageFormat format() {
         return StoreException.await(tables.state()).format();
-    }
-
-    private void requireChunks() {
-        if (!format().hasChunks()) {
-            throw new IllegalStateException("the rows are not copied yet; start the plan convert from its beginning");
-        }
     }
 
     /**
@@ -145,7 +119,7 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
         Chunk missing = candidates;
         for (int look = 0; look < MAX_LOOKS; look++) {
             Chunk before = chunks.scan(track, selectionOf(missing)).filter(missing, false);
-            missing = before == null ? null : withKeys(rows, track, before);
+            missing = before == null ? null : withKeys(rows.scan(track, selectionOf(before)), before);
             if (before == null || missing == null) {
                 return 0;
             }
@@ -160,18 +134,16 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
     /** Also those of the chunks, which may have them only from an attempt that a compaction has missed. */
     private @Nullable Chunk currentValues(Track track, Chunk keys) {
         var both = new Points.Builder(0);
-        for (Storage storage : List.of(rows, chunks)) {
-            Chunk found = withKeys(storage, track, keys);
-            if (found != null) {
-                both.addAll(found.points());
-            }
-        }
+        Consumer<Cursor> take =
+                points -> Optional.ofNullable(withKeys(points, keys)).ifPresent(found -> both.addAll(found.points()));
+        take.accept(rows.scan(track, selectionOf(keys)));
+        take.accept(chunks.scan(track, selectionOf(keys)));
         return Chunk.of(keys.series(), both.build());
     }
 
-    /** The points of a storage with the keys of these. */
-    private static @Nullable Chunk withKeys(Storage storage, Track track, Chunk keys) {
-        Points found = storage.scan(track, selectionOf(keys)).take(keys.series(), keys.firstMs(), keys.lastMs(), null);
+    /** The points with the keys of these. */
+    private static @Nullable Chunk withKeys(Cursor points, Chunk keys) {
+        Points found = points.take(keys.series(), keys.firstMs(), keys.lastMs(), null);
         Chunk all = Chunk.of(keys.series(), found);
         return all == null ? null : Cursor.of(List.of(keys)).filter(all, true);
     }
@@ -192,7 +164,7 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
     /** Another conversion may have finished meanwhile, and rows would lack the changes since then. */
     private Cursor currentRowsOf(Place place) {
         if (format() != StorageFormat.CONVERTING) {
-            throw StoreException.retry("another installation has converted the keyspace meanwhile");
+            throw StoreException.retry("another program has converted the keyspace meanwhile");
         }
         return rowsOf(place);
     }
@@ -201,8 +173,8 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
         return rows.scan(place.track(), Selection.ALL.in(place.bucket()));
     }
 
-    /** Returns the sum of the results. The newest buckets, which get most changes, come last. */
-    private long forEachPlace(Progress progress, ToLongBiFunction<Place, Runnable> work) {
+    /** The newest buckets, which get most changes, come last. */
+    private void forEachPlace(String phase, Progress progress, BiConsumer<Place, Runnable> work) {
         List<Place> places = new ArrayList<>();
         for (String metric : rows.metricNames()) {
             for (Track track : List.of(Track.endsOf(metric), Track.pointsOf(metric))) {
@@ -211,13 +183,11 @@ public record Conversion(Store store, RowStorage rows, ChunkStorage chunks, Chun
             }
         }
         places.sort(Comparator.comparing(Place::bucket));
-        long sum = 0;
         for (int i = 0; i < places.size(); i++) {
             int done = i;
-            Runnable alive = () -> progress.report(done, places.size());
+            Runnable alive = () -> progress.report(phase, done, places.size());
             alive.run();
-            sum += work.applyAsLong(places.get(i), alive);
+            work.accept(places.get(i), alive);
         }
-        return sum;
     }
 }

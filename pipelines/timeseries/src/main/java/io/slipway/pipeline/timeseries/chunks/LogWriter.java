@@ -51,7 +51,6 @@ final class LogWriter {
     private final long maxWeight;
     private final AtomicLong lastVersion = new AtomicLong();
     private final Map<Track, Backlog> backlogs = new HashMap<>();
-    private volatile StorageFormat lastFormat = StorageFormat.ROWS;
 
     LogWriter(ChunkTables tables, InstantSource clock, Compactor compactor, Executor background, long maxWeight) {
         this.tables = tables;
@@ -71,18 +70,6 @@ final class LogWriter {
     /** The highest that this process has used. */
     long lastVersion() {
         return lastVersion.get();
-    }
-
-    /** The format that {@link #state} has seen last. */
-    StorageFormat lastFormat() {
-        return lastFormat;
-    }
-
-    CompletableFuture<ChunkTables.State> state() {
-        return tables.state().thenApply(state -> {
-            lastFormat = state.format();
-            return state;
-        });
     }
 
     /**
@@ -133,11 +120,8 @@ final class LogWriter {
     private CompletableFuture<ChunkTables.State> append(
             String log, LongFunction<CompletableFuture<Void>> entry, int attempt) {
         long version = nextVersion();
-        return entry.apply(version).thenCompose(stored -> state()).thenCompose(state -> {
-            if (state.format() == StorageFormat.ROWS) {
-                throw StoreException.retry(
-                        "the keyspace no longer has chunks; it was emptied, or restored from a backup");
-            }
+        return entry.apply(version).thenCompose(stored -> tables.state()).thenCompose(state -> {
+            state.requireMigrated();
             if (version > state.sealed()) {
                 return CompletableFuture.completedFuture(state);
             }

@@ -133,9 +133,4 @@ public record Manifest(
     boolean hasRows() {
         return !firstSegments().isEmpty();
     }
-
-    /** Whether a conversion has begun to copy its rows, and has not finished. */
-    boolean isCopyingRows() {
-        return !hasRows() && segments.stream().anyMatch(one -> one.state() == Segment.State.WRITING);
-    }
 }

@@ -1,15 +1,25 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.core.Storage;
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Track;
+import java.util.List;
 
-/**
- * The storage of releases before 0.3.0, as far as a conversion needs to know it. Its {@link #series} include those
- * whose points were deleted, so that a deletion which has failed after the rows can be repeated for the chunks.
- */
-public interface RowStorage extends Storage {
+/** The tables with one row for each point, which releases up to 0.4.0 wrote. Only a {@link Conversion} reads them. */
+public interface RowStorage {
     /** Whether its points have not been dropped. */
     boolean exists();
 
-    /** Removes its tables, so that programs that still use them fail instead of working on outdated points. */
+    /** Names of all metrics, sorted. */
+    List<String> metricNames();
+
+    /** The buckets between two times that have or had points, the earliest first. */
+    List<Bucket> buckets(Track track, long startMs, long endMs);
+
+    /** Reads points series by series. */
+    Cursor scan(Track track, Selection selection);
+
+    /** Removes the tables that are left. */
     void drop();
 }

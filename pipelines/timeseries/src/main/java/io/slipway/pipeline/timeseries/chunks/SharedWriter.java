@@ -65,20 +65,13 @@ final class SharedWriter {
     }
 
     /** Whether points may be appended now. */
-    boolean hasRoom() {
-        return log.lastFormat() == StorageFormat.SHARED_LOG && !isFull();
-    }
-
-    private synchronized boolean isFull() {
-        return (written - compacted) * writers >= maxWeight;
+    synchronized boolean hasRoom() {
+        return (written - compacted) * writers < maxWeight;
     }
 
     /** Tells the caches of all processes of a change of a track that has been made. */
     void announce(Track track) {
-        if (log.lastFormat() == StorageFormat.SHARED_LOG
-                || StoreException.await(log.state()).format() == StorageFormat.SHARED_LOG) {
-            StoreException.await(append(Map.of(track, List.of()), false));
-        }
+        StoreException.await(append(Map.of(track, List.of()), false));
     }
 
     /**
@@ -88,7 +81,7 @@ final class SharedWriter {
      * @param state was read after that write
      */
     synchronized boolean needsNotice(Track track, ChunkTables.State state) {
-        return state.format() == StorageFormat.SHARED_LOG && announced.getOrDefault(track, 0L) <= state.sealed();
+        return announced.getOrDefault(track, 0L) <= state.sealed();
     }
 
     /** Keeps all processes from caching some tracks until the next checkpoint. */
@@ -148,7 +141,7 @@ final class SharedWriter {
         CompletableFuture<?> unused = CompletableFuture.completedFuture(entry)
                 .thenCompose(
                         bytes -> log.append("the shared log", version -> tables.appendShared(number, version, bytes)))
-                .thenCompose(this::look)
+                .thenCompose(state -> look())
                 .whenComplete((done, error) -> {
                     appendWaiting();
                     group.forEach(one -> finish(one.stored, error));
@@ -173,17 +166,14 @@ final class SharedWriter {
         return group;
     }
 
-    private CompletableFuture<Void> look(ChunkTables.State state) {
-        if (state.format() != StorageFormat.SHARED_LOG) {
-            throw StoreException.retry("the keyspace no longer has a shared log; it was restored from a backup");
-        }
+    private CompletableFuture<Void> look() {
         return mark() ? tables.sharedHeads().thenAccept(this::learn) : CompletableFuture.completedFuture(null);
     }
 
     /** Returns whether it is time to look for a checkpoint. */
     private synchronized boolean mark() {
-        if (written == lookedAt || (written - lookedAt < maxWeight / LOOKS && !isFull())) {
-            return isFull();
+        if (written == lookedAt || (written - lookedAt < maxWeight / LOOKS && hasRoom())) {
+            return !hasRoom();
         }
         lookedAt = written;
         marks.add(new Mark(log.lastVersion(), written));

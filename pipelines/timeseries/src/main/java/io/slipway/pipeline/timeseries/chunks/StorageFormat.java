@@ -1,25 +1,21 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import java.util.Locale;
-
-/** How a keyspace stores points. It only moves down this list; the positions are stored. */
+/**
+ * How a keyspace has stored its points. Programs work with the last one; {@link Conversion} brings the others there. A
+ * keyspace only moves down this list, and the positions are stored.
+ */
 public enum StorageFormat {
-    /** One row for each point, as releases before 0.3.0 read and write them. */
+    /** One row for each point. */
     ROWS,
-    /** Rows are read; changes go to the rows and then to the chunks. */
+    /** Some buckets of rows are copied. Programs of release 0.4.0 read the rows, and write rows and chunks. */
     CONVERTING,
-    /** Each track has a log of its own, as release 0.3.0 reads and writes them. */
+    /** Each track has a log of its own, and the shared log is empty. */
     CHUNKS,
-    /** Chunks, and small writes go to a log that all tracks share. Release 0.3.0 cannot open such a keyspace. */
+    /** Chunks, and small writes go to a log that all tracks share. */
     SHARED_LOG;
 
-    /** Whether queries read chunks. */
+    /** Whether the chunks have the points. */
     public boolean hasChunks() {
         return compareTo(CHUNKS) >= 0;
-    }
-
-    /** The name for users. */
-    public String label() {
-        return (hasChunks() ? CHUNKS : this).name().toLowerCase(Locale.ROOT);
     }
 }

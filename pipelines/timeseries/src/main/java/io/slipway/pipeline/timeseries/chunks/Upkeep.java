@@ -72,8 +72,8 @@ public final class Upkeep {
         LogView view = shared.view();
         long nowMs = cleaner.clock().millis();
         boolean hasWork = view.weight() > 0 || !view.sharedTracks().isEmpty();
-        if ((view.checkpoint() == 0 || view.weight() >= maxWeight || (hasWork && nowMs >= roundDueMs))
-                && StoreException.await(log.state()).format() == StorageFormat.SHARED_LOG) {
+        if (view.checkpoint() == 0 || view.weight() >= maxWeight || (hasWork && nowMs >= roundDueMs)) {
+            StoreException.await(tables.state()).requireMigrated();
             roundDueMs = nowMs + compactAfter.toMillis();
             round();
         }

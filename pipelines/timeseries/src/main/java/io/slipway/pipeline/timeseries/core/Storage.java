@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Keeps points in one format. Writing is idempotent: a point written twice is one point. Errors are
+ * Keeps points. Writing is idempotent: a point written twice is one point. Errors are
  * {@link StoreException}s, thrown or in the futures. Thread-safe.
  */
 public interface Storage extends PointSource {
@@ -26,16 +26,6 @@ public interface Storage extends PointSource {
     /** As {@link #scan} in one bucket, and with the points that a failed change has hidden, but which can return. */
     default Cursor scanWithHidden(Track track, Selection selection) {
         return scan(track, selection);
-    }
-
-    /** As {@link #scanWithHidden}, but fails while some hidden points cannot be found. */
-    default Cursor scanToDelete(Track track, Selection selection) {
-        return scanWithHidden(track, selection);
-    }
-
-    /** As {@link #buckets}, and with those that only have hidden points. */
-    default List<Bucket> bucketsToDelete(Track track, long startMs, long endMs) {
-        return buckets(track, startMs, endMs);
     }
 
     /** As {@link #series} in one bucket, and with those that only have hidden points. */

@@ -52,7 +52,7 @@ public interface Store {
     /** Removes the points and ends between two times, both inclusive, of the series that match {@code filter}. */
     default void delete(String metric, long startMs, long endMs, Predicate<Tags> filter) {
         for (Track track : List.of(Track.pointsOf(metric), Track.endsOf(metric))) {
-            for (Bucket bucket : storage().bucketsToDelete(track, startMs, endMs)) {
+            for (Bucket bucket : storage().buckets(track, startMs, endMs)) {
                 storage().deleteInBucket(track, new Selection(startMs, endMs, filter).in(bucket));
             }
         }

@@ -23,7 +23,7 @@ public record StoredPoint(
         long versionUs,
         long origin) {
     /** The approximate size of a row on the wire, without its detail. */
-    public static final int ROW_BYTES = 40;
+    private static final int ROW_BYTES = 40;
 
     /** Creates a point whose version is the time of writing. */
     public StoredPoint(

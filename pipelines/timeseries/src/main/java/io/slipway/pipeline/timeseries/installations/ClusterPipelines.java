@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The installed pipelines, as far as the cluster shows them to this task. Programs older than 0.3.0 run on after
- * an upgrade, and do not record themselves in their keyspace. Thread-safe.
+ * The installed pipelines, as far as the cluster shows them to this task. Thread-safe.
  */
 public final class ClusterPipelines {
     private static final String GROUP = "SLIPWAY_PACKAGE_GROUP";
@@ -36,8 +35,9 @@ public final class ClusterPipelines {
      *
      * @param cassandra the id of its Cassandra
      * @param keyspace empty if it chooses one itself, and records that
+     * @param tasks those of its apps
      */
-    record Pipeline(Installation installation, String cassandra, Optional<String> keyspace) {}
+    record Pipeline(Installation installation, String cassandra, Optional<String> keyspace, List<JsonNode> tasks) {}
 
     public ClusterPipelines(Map<String, String> environment) {
         this.environment = environment;
@@ -82,7 +82,8 @@ public final class ClusterPipelines {
                         .orElse(""),
                 chooses
                         ? Optional.empty()
-                        : variable(apps, "CASSANDRA_KEYSPACE").findFirst());
+                        : variable(apps, "CASSANDRA_KEYSPACE").findFirst(),
+                apps.stream().flatMap(app -> app.path("tasks").valueStream()).toList());
     }
 
     static Stream<String> variable(List<JsonNode> apps, String name) {
@@ -127,15 +128,8 @@ public final class ClusterPipelines {
         return Math.min(MAX_COPIES, nodes);
     }
 
-    /** That of the masters' log. Throws a {@link StoreException} if the cluster does not answer. */
-    public int formatLevel() {
-        return get("/system/v1/format", "find out whether an upgrade is finalized")
-                .path("level")
-                .asInt();
-    }
-
     Map<String, List<JsonNode>> appsByPipeline() {
-        return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries", "list the pipelines")
+        return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries&embed=apps.tasks", "list the pipelines")
                 .path("apps")
                 .valueStream()
                 .collect(Collectors.groupingBy(

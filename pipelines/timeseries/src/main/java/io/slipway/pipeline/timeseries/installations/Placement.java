@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the keyspace and the consumer group of an installation. The schema program chooses them once, see
- * {@link Registration}; the other programs wait for that.
+ * Finds the keyspace and the consumer group of an installation. The schema program chooses them once and
+ * {@linkplain Registration records} them; the other programs wait for that.
  *
  * @param name the id of the installation; empty outside a package
  * @param given the address in the settings
@@ -49,11 +49,16 @@ public record Placement(String name, StoreAddress given, boolean ownKeyspace, bo
                                 + Sha256.of(name).substring(0, 8));
     }
 
-    StoreAddress own() {
+    private StoreAddress own() {
         return new StoreAddress(given.contactPoints(), given.datacenter(), keyspaceOf(name), given.password());
     }
 
-    Optional<StoreAddress> recorded(Keyspace cassandra) {
+    /** For the schema program: the keyspace that has recorded this installation, else a new one. */
+    public StoreAddress choose(Cassandra cassandra) {
+        return ownKeyspace ? recorded(cassandra.keyspace(own())).orElseGet(this::own) : given;
+    }
+
+    private Optional<StoreAddress> recorded(Keyspace cassandra) {
         return Stream.of(own(), given)
                 .filter(store -> cassandra.installations(store.keyspace()).contains(name))
                 .findFirst();

@@ -1,7 +1,6 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -79,7 +78,7 @@ public final class Sink {
      * The configuration.
      *
      * @param group the consumer group
-     * @param batchRows the maximum number of rows in a batch
+     * @param batchRows so many rows that wait count as one batch
      * @param maxInFlight the maximum number of batches in flight, including those that wait for a retry
      * @param bufferBytes the approximate memory for buffered rows; more memory makes fuller batches
      * @param mapper converts messages to points; null if they are points
@@ -201,7 +200,6 @@ public final class Sink {
         if (records.isEmpty()) {
             return;
         }
-        batcher.setByMetric(store.storage().lastKnownFormat() != StorageFormat.ROWS);
         Layouts current = store.layouts();
         if (!current.equals(layouts)) {
             layouts = current;

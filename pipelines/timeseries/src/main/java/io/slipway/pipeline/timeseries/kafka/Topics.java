@@ -97,21 +97,6 @@ public final class Topics implements AutoCloseable {
         admin.listOffsets(last).all().get(2L * TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Whether a program of the pipeline has used the topic: each creates that for its dead letters, which stays.
-     *
-     * @throws KafkaUnavailableException if Kafka cannot be reached or refuses
-     */
-    public boolean wereUsed() {
-        try {
-            return admin.listTopics().names().get().contains(address.deadLetters());
-        } catch (ExecutionException e) {
-            throw KafkaUnavailableException.of("cannot list the topics at " + address.servers(), rootOf(e));
-        } catch (InterruptedException e) {
-            throw KafkaUnavailableException.interrupted(e);
-        }
-    }
-
     /** The number of messages that {@code group} has not committed, or -1 if Kafka does not respond in time. */
     public long lag(String group, Duration timeout) {
         try {

@@ -279,11 +279,6 @@ final class Upload {
             }
             all.addAll(remarks);
             fields.put("remarks", all);
-            fields.put(
-                    "assumptions",
-                    understanding.assumptions(summary).stream()
-                            .map(Question::fields)
-                            .toList());
         }
         fields.put("questions", questions.stream().map(Question::fields).toList());
         fields.put("result", summary.fields());

@@ -101,8 +101,8 @@ public final class PointRemover {
         metrics.add(metric);
         Track track = Track.pointsOf(metric);
         List<Deletion> ranges = new ArrayList<>();
-        for (Bucket bucket : store.storage().bucketsToDelete(track, selection.startMs(), selection.endMs())) {
-            store.storage().scanToDelete(track, selection.in(bucket)).forEach((series, chunk) -> {
+        for (Bucket bucket : store.storage().buckets(track, selection.startMs(), selection.endMs())) {
+            store.storage().scanWithHidden(track, selection.in(bucket)).forEach((series, chunk) -> {
                 addRanges(series, chunk, unwanted, ranges);
                 if (ranges.size() >= BATCH) {
                     store.storage().delete(track, ranges);

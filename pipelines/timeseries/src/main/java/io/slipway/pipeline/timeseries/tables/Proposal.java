@@ -158,18 +158,13 @@ final class Proposal {
         List<String> found = survey.names(free.and(is(Column.Kind.MEASUREMENT)));
         List<String> unclear = survey.names(free.and(is(Column.Kind.UNCLEAR)));
         if (!unclear.isEmpty()) {
-            var question = new Question(
+            findings.ask(
                     Options.VALUE,
                     String.join(", ", unclear) + " can have measurements or names; which columns are the values?",
                     List.of(
                             Options.list(Stream.concat(found.stream(), unclear.stream())
                                     .toList()),
                             found.isEmpty() ? Mapping.EVENTS : Options.list(found)));
-            if (found.isEmpty()) {
-                findings.questions().add(question);
-            } else {
-                findings.assume(question, Options.list(found));
-            }
         } else if (found.isEmpty()) {
             findings.ask(
                     Options.VALUE,

@@ -4,18 +4,11 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the columns and the format of a file's times. What cannot be known becomes a question. Used once. */
 final class TimeProposal {
-    /** The formats that give way to a date with the year at its end, or to an epoch. */
-    private static final Pattern RARE = Pattern.compile("yy/|yyyyMMddHH");
-
-    /** A year with two digits that is further ahead is more likely one of the last century. */
-    private static final int FORECAST_YEARS = 20;
-
     private final Options options;
     private final Survey survey;
     private final Findings findings;
@@ -95,10 +88,16 @@ final class TimeProposal {
             return null;
         }
         List<TimeReadings.Reading> possible = readings.possible(now);
-        TimeReadings.Reading reading = possible.size() == 1 ? possible.get(0) : choose(possible, times, now);
-        if (reading == null) {
+        if (possible.size() != 1) {
+            findings.ask(
+                    Options.TIME_FORMAT,
+                    possible.isEmpty()
+                            ? "the format of " + times + " is not known; set a pattern such as 'dd/MM/yyyy HH:mm'"
+                            : times + " can be read in several ways; which one is right?",
+                    possible.stream().map(reading -> reading.format.name()).toList());
             return null;
         }
+        TimeReadings.Reading reading = possible.get(0);
         if (reading.format.hasShortYears() && options.text(Options.FIRST_YEAR) == null) {
             century(reading, now);
         }
@@ -108,41 +107,17 @@ final class TimeProposal {
         return TimeFormat.of(reading.format.name(), options.firstYear);
     }
 
-    /** The usual one of several readings, or null after a question. */
-    private TimeReadings.@Nullable Reading choose(List<TimeReadings.Reading> possible, String times, Instant now) {
-        var question = new Question(
-                Options.TIME_FORMAT,
-                possible.isEmpty()
-                        ? "the format of " + times + " is not known; set a pattern such as 'dd/MM/yyyy HH:mm'"
-                        : times + " can be read in several ways; which one is right?",
-                possible.stream().map(reading -> reading.format.name()).toList());
-        List<TimeReadings.Reading> usual = possible.stream()
-                .filter(reading -> !RARE.matcher(reading.format.name()).lookingAt())
-                .toList();
-        if (usual.size() != 1 || usual.get(0).latest.isAfter(now)) {
-            findings.questions().add(question);
-            return null;
-        }
-        findings.assume(question, usual.get(0).format.name());
-        return usual.get(0);
-    }
-
     private void century(TimeReadings.Reading reading, Instant now) {
         int year = now.atOffset(ZoneOffset.UTC).getYear();
         int latest = reading.count == 0
                 ? year
                 : reading.latest.atOffset(ZoneOffset.UTC).getYear();
         if (latest > year) {
-            var question = new Question(
+            findings.ask(
                     Options.FIRST_YEAR,
                     "'" + reading.latestText + "' can be in " + (latest - 100) + " or " + latest
                             + "; which is the earliest year that two digits can mean?",
                     List.of(String.valueOf(year - 99), "1900", "2000"));
-            if (latest > year + FORECAST_YEARS) {
-                findings.questions().add(question);
-            } else {
-                findings.assume(question, "2000");
-            }
         } else {
             findings.remark(
                     "years have two digits and were read as 2000 or later; if they are earlier, set first-year");

@@ -19,7 +19,6 @@ public final class Understanding {
     private final List<Column> columns;
     private final @Nullable Mapping mapping;
     private final List<Question> questions;
-    private final List<Question> assumptions;
     private final List<String> remarks;
     private final Instant now;
     private final Layouts layouts;
@@ -43,7 +42,6 @@ public final class Understanding {
         this.layouts = layouts;
         columns = survey == null ? List.of() : survey.columns();
         questions = List.copyOf(findings.questions());
-        assumptions = List.copyOf(findings.assumptions());
         remarks = List.copyOf(findings.remarks());
     }
 
@@ -74,13 +72,7 @@ public final class Understanding {
                             .map(RepeatedHour::option)
                             .toList());
         }
-        return null;
-    }
-
-    /** What a person should be asked, although the file can be loaded. A remark or a warning tells of each. */
-    public List<Question> assumptions(Summary summary) {
-        return Stream.concat(assumptions.stream(), Stream.ofNullable(duplicates(summary)))
-                .toList();
+        return duplicates(summary);
     }
 
     private @Nullable Question duplicates(Summary summary) {

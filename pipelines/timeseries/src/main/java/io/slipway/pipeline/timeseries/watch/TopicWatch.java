@@ -56,7 +56,7 @@ public final class TopicWatch implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Whether the settings name a Kafka. Definitions before 0.3.0 do not. */
+    /** Whether the settings name a Kafka. Outside a cluster, they do not have to. */
     public boolean isPossible() {
         return !kafkaApp.isEmpty() || !address.servers().isEmpty();
     }

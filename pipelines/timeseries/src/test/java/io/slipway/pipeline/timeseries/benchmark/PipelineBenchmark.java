@@ -1,9 +1,7 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
@@ -70,9 +68,6 @@ public final class PipelineBenchmark {
         // Each round writes the same rows again, to both.
         StoreAddress alone = keyspace(cassandra, "alone");
         StoreAddress together = keyspace(cassandra, "together");
-        try (PointStore store = PointStore.open(together)) {
-            store.conversion().copy((done, total) -> {});
-        }
         var compilation = new Compilation();
         Round.Pipeline unused =
                 new Round(folder, kafka, alone, together, true, "warm-up", input).pipeline(0, compilation::continues);
@@ -95,7 +90,7 @@ public final class PipelineBenchmark {
         StoreAddress store = StoreAddress.from(settings);
         settings.check();
         try (Keyspace keyspace = Keyspace.open(store)) {
-            new Migrator(keyspace, 1, StorageFormat.ROWS).migrate();
+            new Migrator(keyspace, 1).migrate(new Migrator.Caller() {});
         }
         return store;
     }

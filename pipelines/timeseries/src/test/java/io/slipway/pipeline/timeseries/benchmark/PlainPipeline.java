@@ -33,11 +33,18 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reference: what an engineer would write for one file. A producer sends its lines unread. A consumer writes the
- * same rows as the sink with the DataStax driver, in unlogged batches of one partition. It does not check or sort the
+ * The reference: what an engineer would write for one file. A producer sends its lines unread. A consumer writes a
+ * row for each point with the DataStax driver, in unlogged batches of one partition. It does not check or sort the
  * file, and keeps no index and no offsets. Used once.
  */
 final class PlainPipeline {
+    /** With the name of the keyspace as {@code %s}. */
+    static final String TABLE = """
+            CREATE TABLE IF NOT EXISTS %s.plain_points (series text, bucket timestamp, at timestamp, detail text,
+              value decimal, PRIMARY KEY ((series, bucket), at, detail))
+            WITH compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_unit': 'DAYS',
+              'compaction_window_size': 7}""";
+
     private final Semaphore permits = new Semaphore(Round.IN_FLIGHT);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final CqlSession session;
@@ -46,7 +53,7 @@ final class PlainPipeline {
     PlainPipeline(CqlSession session, String keyspace) {
         this.session = session;
         this.insert = session.prepare(
-                "INSERT INTO " + keyspace + ".points (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?)");
+                "INSERT INTO " + keyspace + ".plain_points (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?)");
     }
 
     Stopwatch.Figures run(String kafka, TopicAddress topics, Rows input) throws InterruptedException {

@@ -110,7 +110,9 @@ record Round(
     /** Otherwise Cassandra would merge the rows of earlier rounds meanwhile, more in one keyspace than the other. */
     private static void empty(StoreAddress store) {
         try (CqlSession session = connect(store)) {
-            for (String table : List.of("points", "chunk_manifests", "chunk_log", "chunk_blocks")) {
+            session.execute(SimpleStatement.newInstance(PlainPipeline.TABLE.formatted(store.keyspace()))
+                    .setTimeout(PATIENCE));
+            for (String table : List.of("plain_points", "chunk_manifests", "chunk_log", "chunk_blocks")) {
                 session.execute(SimpleStatement.newInstance("TRUNCATE " + store.keyspace() + "." + table)
                         .setTimeout(PATIENCE));
             }

@@ -13,8 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -53,17 +51,12 @@ public final class TimeseriesBenchmark {
 
     private static ObjectNode bulk(Settings settings, Path folder) throws IOException {
         Readings input = input(settings);
-        String storage = settings.choice(
-                "STORAGE",
-                "chunks",
-                text -> Optional.of(text).filter(Set.of("chunks", "rows")::contains),
-                "chunks or rows");
         int warmRounds = settings.number("WARM_ROUNDS", input.variant().warmRounds, 0, 99);
         int heapMb = settings.number("CASSANDRA_HEAP", 384, 256, 32_768);
         Duration time = Duration.ofSeconds(settings.number("SECONDS", 5, 1, 3600));
         settings.check();
         System.out.printf(Locale.ROOT, "%,d points%n", input.count());
-        var hasty = Map.of("STORAGE", storage, "COMPACT_AFTER_SECONDS", "2", "KEEP_REPLACED_SECONDS", "0");
+        var hasty = Map.of("COMPACT_AFTER_SECONDS", "2", "KEEP_REPLACED_SECONDS", "0");
         try (var theirs = new VictoriaSide(folder);
                 var ours = new PipelineSide(folder, hasty, heapMb)) {
             return new TimeseriesBenchmark(ours, theirs, input, time).run(warmRounds);

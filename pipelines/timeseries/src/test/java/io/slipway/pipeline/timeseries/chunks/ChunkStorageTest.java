@@ -34,14 +34,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ChunkStorageTest {
     private static final Bucket BUCKET = Bucket.of(0);
-    private static final Conversion.Progress SILENT = (done, total) -> {};
 
-    private final MemoryTables tables = new MemoryTables(StorageFormat.CHUNKS);
+    private final MemoryTables tables = new MemoryTables(StorageFormat.SHARED_LOG);
     private final ChunkStorage chunks = MemoryStore.chunksOn(tables);
     private final MemoryStore store = new MemoryStore(chunks);
 
+    /** With a detail, so that it goes to the track's own log. */
     private static List<StoredPoint> point(long atMs, double value) {
-        return List.of(StoredPoint.read("m", Tags.parse("s=1"), "", atMs, Value.of(value)));
+        return List.of(StoredPoint.read("m", Tags.parse("s=1"), "id=1", atMs, Value.of(value)));
     }
 
     private List<String> values() {
@@ -77,11 +77,8 @@ class ChunkStorageTest {
         loseBlocks(Segment.State.SETTLED);
         store.compact();
         assertThatThrownBy(this::values).hasMessageContaining("is missing");
-        var rows = new PlainMap();
-        rows.drop();
 
-        new MemoryStore(new ConvertibleStorage(rows, chunks, tables))
-                .delete("m", -5, Bucket.LENGTH_MS, Selection.ANY_SERIES);
+        store.delete("m", -5, Bucket.LENGTH_MS, Selection.ANY_SERIES);
 
         assertThat(values()).isEmpty();
     }
@@ -111,7 +108,7 @@ class ChunkStorageTest {
     @Test
     void readsAgainIfTheLogIsTrimmedMeanwhile() {
         Deque<Runnable> beforeReading = new ArrayDeque<>();
-        var slow = new MemoryStore(MemoryStore.chunksOn(new MemoryTables(StorageFormat.CHUNKS) {
+        var slow = new MemoryStore(MemoryStore.chunksOn(new MemoryTables(StorageFormat.SHARED_LOG) {
             @Override
             public synchronized void readLog(Track track, Bucket bucket, Versions versions, LogReader reader) {
                 Optional.ofNullable(beforeReading.poll()).ifPresent(Runnable::run);
@@ -126,11 +123,12 @@ class ChunkStorageTest {
 
     @Test
     void keepsThePointsOfAWriterWhoseClockIsBehind() {
-        store.write(point(1, 1));
+        StoredPoint plain = StoredPoint.read("m", Tags.parse("s=1"), "", 1, Value.of(1));
+        store.write(List.of(plain));
         store.compact();
 
         new ChunkStorage(tables, InstantSource.fixed(Instant.EPOCH), () -> 0, Runnable::run, 1 << 20)
-                .write(PlainMap.TRACK, point(1, 2));
+                .write(PlainMap.TRACK, List.of(plain.at(1, Value.of(2))));
 
         assertThat(values()).containsExactly("2");
     }
@@ -146,19 +144,6 @@ class ChunkStorageTest {
         compactions.remove().run();
 
         assertThat(second).isCompleted();
-    }
-
-    @Test
-    void aConversionAddsWhatAnEarlierReleaseWroteMeanwhile() {
-        var rows = new PlainMap();
-        rows.write(PlainMap.TRACK, point(1, 1));
-        rows.write(PlainMap.TRACK, point(2, 2));
-        store.write(point(1, 7));
-        var conversion = new Conversion(store, rows, chunks, tables);
-
-        assertThat(conversion.verify(SILENT)).isOne();
-        assertThat(conversion.verify(SILENT)).isZero();
-        assertThat(values()).containsExactly("7", "2");
     }
 
     @Test

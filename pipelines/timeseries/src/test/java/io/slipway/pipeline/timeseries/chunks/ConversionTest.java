@@ -4,225 +4,238 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Layout;
-import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
-import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Changes at the worst moments of a conversion, such as deletions that fail after their rows and are repeated. */
+/** At each access of a conversion to the tables, it is killed, or a program of release 0.4.0 changes a point. */
 class ConversionTest {
-    private static final Bucket BUCKET = Bucket.of(0);
-    private static final Conversion.Progress SILENT = (done, total) -> {};
-    private static final Point UNWANTED = point(1, "a");
+    private static final Conversion.Progress SILENT = (phase, done, total) -> {};
+    private static final long LATER = Bucket.LENGTH_MS;
 
-    private final Deque<Runnable> afterReadingTheLog = new ArrayDeque<>();
-    private boolean logIsDown;
-    private final MemoryTables tables = new MemoryTables(StorageFormat.ROWS) {
-        @Override
-        public synchronized CompletableFuture<Void> append(Track track, Bucket bucket, long version, byte[] entry) {
-            return logIsDown
-                    ? CompletableFuture.failedFuture(StoreException.retry("timed out"))
-                    : super.append(track, bucket, version, entry);
-        }
+    private static final class Killed extends RuntimeException {}
 
-        @Override
-        public synchronized void readLog(Track track, Bucket bucket, Versions versions, LogReader reader) {
-            super.readLog(track, bucket, versions, reader);
-            Optional.ofNullable(afterReadingTheLog.poll()).ifPresent(Runnable::run);
-        }
-    };
-    private final PlainMap rows = new PlainMap();
-    private final ChunkStorage chunks = MemoryStore.chunksOn(tables);
-    private final MemoryStore store = new MemoryStore(new ConvertibleStorage(rows, chunks, tables));
-    private final Conversion conversion = new Conversion(store, rows, chunks, tables);
-
-    private static Point point(long atMs, String id) {
-        return new Point("m", Tags.parse("id=" + id + ",s=" + atMs), atMs, Value.of(1));
+    /** What a keyspace can have when the conversion begins. */
+    enum Start {
+        ROWS,
+        HALF_COPIED,
+        COPIED_BUT_NOT_DROPPED,
+        CHUNKS_WITHOUT_SHARED_LOG,
+        ROWS_RESTORED_BESIDE_CHUNKS
     }
 
-    @BeforeEach
-    void writeRows() {
-        store.setLayout("m", new Layout(List.of("s"), "id"));
-        write(UNWANTED);
-        write(point(2, "b"));
-        write(point(Bucket.LENGTH_MS, "c"));
-    }
+    private static final class Keyspace {
+        private final MemoryTables tables = new MemoryTables(StorageFormat.ROWS);
+        private final PlainMap rows = new PlainMap();
+        private final PlainMap model = new PlainMap();
+        private final Random ids = new Random(1);
+        private long nowMs = 1;
 
-    @Test
-    void aDeletedPointStaysDeleted() {
-        copyUntil(Segment.State.READY);
-        failsHalfWay(this::deletePoint);
-
-        deletePoint();
-
-        assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
-    }
-
-    @Test
-    void aDeletedRangeStaysDeleted() {
-        Runnable deleteRange = () -> store.delete("m", 0, 1, Selection.ANY_SERIES);
-        copyUntil(Segment.State.READY);
-        failsHalfWay(deleteRange);
-
-        deleteRange.run();
-
-        assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
-    }
-
-    @Test
-    void aCorrectedPointDoesNotCountTwice() {
-        copyUntil(Segment.State.READY);
-        write(point(3, "a"));
-        failsHalfWay(() -> store.removeSuperseded("m", BUCKET));
-
-        store.removeSuperseded("m", BUCKET);
-
-        assertThat(timesAfterConversion()).containsExactly(2L, 3L, Bucket.LENGTH_MS);
-    }
-
-    /** The copy may have read the point already, which is then in neither rows nor chunks. */
-    @Test
-    void singlePointsAreNotDeletedWhileTheirBucketIsCopied() {
-        whileCopying(() -> {
-            assertThatThrownBy(this::deletePoint).hasMessageContaining("metric m in the 28 days from 1970-01-01");
-            new PointRemover(store).remove(List.of(point(Bucket.LENGTH_MS, "c")));
-        });
-        deletePoint();
-
-        assertThat(timesAfterConversion()).containsExactly(2L);
-    }
-
-    @Test
-    void aStoppedPlanDoesNotKeepPointsFromBeingDeleted() {
-        copyUntil(Segment.State.WRITING);
-
-        deletePoint();
-
-        assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
-    }
-
-    @Test
-    void aCopyThatAnotherProcessGivesUpDoesNotCount() {
-        Runnable giveUp = () -> {
-            conversion.abandonCopies();
-            deletePoint();
-        };
-
-        assertThatThrownBy(() -> whileCopying(giveUp)).hasMessageContaining("start the plan again");
-
-        assertThat(timesAfterConversion()).containsExactly(2L, Bucket.LENGTH_MS);
-    }
-
-    @Test
-    void aCorrectionThatFailsDuringTheCopyDoesNotCountTwiceAfterTheSwitch() {
-        write(point(3, "a"));
-
-        whileCopying(() -> failsHalfWay(() -> store.removeSuperseded("m", BUCKET)));
-
-        assertThat(times()).containsExactly(2L, 3L, Bucket.LENGTH_MS);
-    }
-
-    @Test
-    void aRepeatedCorrectionFindsWhatOnlyTheChunksStillHave() {
-        copyUntil(Segment.State.READY);
-        write(point(3, "a"));
-        failsHalfWay(() -> store.removeSuperseded("m", BUCKET));
-
-        assertThat(store.removeSuperseded("m", BUCKET)).isOne();
-    }
-
-    @Test
-    void aRangeTakesTheSeriesAndBucketsThatOnlyAnOutdatedProgramHasWritten() {
-        conversion.copy(SILENT);
-        rows.write(PlainMap.TRACK, plain(1));
-        rows.write(PlainMap.TRACK, List.of(plain(1).get(0).at(-5, Value.of(1))));
-
-        store.delete("m", -9, 9, Selection.ANY_SERIES);
-
-        assertThat(timesAfterConversion()).containsExactly(Bucket.LENGTH_MS);
-    }
-
-    @Test
-    void aRowThatSeemsMissingDoesNotReplaceALaterValue() {
-        conversion.copy(SILENT);
-        write(point(4, "d")); // so that each look at the chunks reads the log
-        rows.write(PlainMap.TRACK, plain(1));
-        afterReadingTheLog.add(() -> {});
-        afterReadingTheLog.add(() -> new ConvertibleStorage(rows, chunks, tables).write(PlainMap.TRACK, plain(2)));
-
-        conversion.verify(SILENT);
-
-        assertThat(afterReadingTheLog).isEmpty();
-        assertThat(PlainMap.read(chunks, Selection.ALL)).contains(List.of("s=5", 5L, "", Value.of(2)));
-    }
-
-    private static List<StoredPoint> plain(long value) {
-        return List.of(StoredPoint.read("m", Tags.parse("s=5"), "", 5, Value.of(value)));
-    }
-
-    private void write(Point point) {
-        StoreException.await(
-                store.write(List.of(StoredPoint.of(point, store.layouts()).withVersion(store.nextVersionUs()))));
-    }
-
-    private void deletePoint() {
-        new PointRemover(store).remove(List.of(UNWANTED));
-    }
-
-    /** Stops the conversion when the copy of the first bucket has this state. */
-    private void copyUntil(Segment.State state) {
-        assertThatThrownBy(() -> conversion.copy((done, total) -> {
-                    if (tables.manifest(PlainMap.TRACK, BUCKET).segments().stream()
-                            .anyMatch(segment -> segment.state() == state)) {
-                        throw new IllegalStateException("stopped");
-                    }
-                }))
-                .hasMessage("stopped");
-    }
-
-    /** Converts, and does something else when the rows of the first bucket have been read. */
-    private void whileCopying(Runnable meanwhile) {
-        Deque<Runnable> once = new ArrayDeque<>(List.of(meanwhile));
-        conversion.copy((done, total) -> {
-            if (tables.manifest(PlainMap.TRACK, BUCKET).isCopyingRows()) {
-                Optional.ofNullable(once.poll()).ifPresent(Runnable::run);
+        Keyspace(Start start) {
+            change(write(1, 1));
+            change(write(LATER, 2));
+            if (start == Start.ROWS_RESTORED_BESIDE_CHUNKS) {
+                tables.advance(StorageFormat.SHARED_LOG);
+            } else if (start != Start.ROWS) {
+                tables.advance(StorageFormat.CONVERTING);
+                copy(Bucket.of(1));
+                change(write(3, 3));
+                change(write(LATER + 4, 4));
             }
+            if (start == Start.COPIED_BUT_NOT_DROPPED || start == Start.CHUNKS_WITHOUT_SHARED_LOG) {
+                copy(Bucket.of(LATER));
+                tables.advance(StorageFormat.CHUNKS);
+                change(write(1, 5));
+            }
+            if (start == Start.CHUNKS_WITHOUT_SHARED_LOG) {
+                rows.drop();
+            }
+        }
+
+        private void copy(Bucket bucket) {
+            process(tables).replace(PlainMap.TRACK, bucket, () -> rows.scan(PlainMap.TRACK, Selection.ALL.in(bucket)));
+        }
+
+        ChunkStorage process(ChunkTables used) {
+            return new ChunkStorage(
+                    used, () -> Instant.ofEpochMilli(nowMs++), ids::nextLong, Runnable::run, ChunkStorage.LOG_WEIGHT);
+        }
+
+        /** As release 0.4.0 does: first in the rows, and then in the chunks if a conversion has begun. */
+        void change(Consumer<Storage> change) {
+            change.accept(model);
+            if (rows.exists()) {
+                change.accept(rows);
+            }
+            if (tables.state().join().format() != StorageFormat.ROWS) {
+                change.accept(process(proxy(ChunkTables.class, (proxy, method, arguments) -> {
+                    return method.getName().equals("state")
+                            ? tables.state()
+                                    .thenApply(now -> new ChunkTables.State(StorageFormat.SHARED_LOG, now.sealed()))
+                            : method.invoke(tables, arguments);
+                })));
+            }
+        }
+
+        /** @param before is run before each access to a table */
+        Conversion conversion(Runnable before) {
+            ChunkTables used = watched(ChunkTables.class, tables, before);
+            ChunkStorage chunks = process(used);
+            return new Conversion(new MemoryStore(chunks), watched(RowStorage.class, rows, before), chunks, used);
+        }
+
+        void assertChunksHaveAll() {
+            assertThat(PlainMap.read(process(tables), Selection.ALL)).isEqualTo(model.expected(Selection.ALL));
+        }
+
+        /** The second run is for rows that the first had to add. */
+        void finishAndCompare() {
+            Conversion conversion = conversion(() -> {});
+            conversion.run(SILENT);
+            assertThat(conversion.run(SILENT)).isZero();
+            assertThat(conversion.isDone()).isTrue();
+            assertChunksHaveAll();
+            nowMs += Duration.ofDays(2).toMillis(); // what a killed compaction has left is kept for a day
+            new MemoryStore(process(tables)).compact();
+            assertChunksHaveAll();
+        }
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private static <T> T watched(Class<T> type, T real, Runnable before) {
+        return proxy(type, (proxy, method, arguments) -> {
+            before.run();
+            return method.invoke(real, arguments);
         });
-        assertThat(once).isEmpty();
     }
 
-    private void failsHalfWay(Runnable deletion) {
-        logIsDown = true;
-        assertThatThrownBy(deletion::run).hasMessage("timed out");
-        logIsDown = false;
+    /** With a detail, so that it goes to the track's own log. */
+    private static Consumer<Storage> write(long atMs, long value) {
+        var point = StoredPoint.read("m", Tags.parse("s=1"), "id=" + atMs, atMs, Value.of(value));
+        return storage -> StoreException.await(storage.write(PlainMap.TRACK, List.of(point)));
     }
 
-    private List<Object> timesAfterConversion() {
-        conversion.copy(SILENT);
-        assertThat(conversion.verify(SILENT)).isZero();
-        conversion.dropRows();
-        return times();
+    private static int accesses(Start start) {
+        var accesses = new AtomicInteger();
+        new Keyspace(start).conversion(accesses::incrementAndGet).run(SILENT);
+        assertThat(accesses.get()).isGreaterThan(3);
+        return accesses.get();
     }
 
-    private List<Object> times() {
-        return PlainMap.read(store.storage(), Selection.ALL).stream()
-                .map(point -> point.get(1))
-                .sorted()
-                .toList();
+    @ParameterizedTest
+    @EnumSource
+    void resumesAfterAKillAtEachAccess(Start start) {
+        for (int access = accesses(start) - 1; access >= 0; access--) {
+            var keyspace = new Keyspace(start);
+            var left = new AtomicInteger(access);
+            Conversion killed = keyspace.conversion(() -> {
+                if (left.getAndDecrement() <= 0) {
+                    throw new Killed();
+                }
+            });
+
+            assertThatThrownBy(() -> killed.run(SILENT)).isInstanceOf(RuntimeException.class);
+
+            assertThat(left.get()).isNegative();
+            if (keyspace.conversion(() -> {}).isDone() || !keyspace.rows.exists()) {
+                keyspace.assertChunksHaveAll();
+            }
+            keyspace.change(write(6, 6)); // after a rollback
+            keyspace.finishAndCompare();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsWhatTheLastReleaseChangesAtEachAccess(Start start) {
+        for (int access = accesses(start) - 1; access >= 0; access--) {
+            var keyspace = new Keyspace(start);
+            var left = new AtomicInteger(access);
+            Conversion disturbed = keyspace.conversion(() -> {
+                if (left.getAndDecrement() == 0) {
+                    keyspace.change(write(1, 7));
+                    keyspace.change(write(-1, 8));
+                    keyspace.change(
+                            storage -> storage.delete(PlainMap.TRACK, List.of(Deletion.between("s=1", LATER, LATER))));
+                }
+            });
+
+            disturbed.run(SILENT);
+
+            assertThat(left.get()).isNegative();
+            keyspace.finishAndCompare();
+        }
+    }
+
+    @Test
+    void dropsNothingWhileItFindsNewRows() {
+        var keyspace = new Keyspace(Start.COPIED_BUT_NOT_DROPPED);
+        Conversion conversion = keyspace.conversion(() -> {});
+
+        for (int atMs = 8; atMs < 10; atMs++) {
+            write(atMs, 9).accept(keyspace.rows);
+            write(atMs, 9).accept(keyspace.model);
+
+            assertThat(conversion.run(SILENT)).isOne();
+            assertThat(keyspace.rows.exists()).isTrue();
+            assertThat(conversion.isDone()).isFalse();
+        }
+
+        keyspace.finishAndCompare();
+    }
+
+    @Test
+    void aRowThatWasCorrectedInTheChunksDoesNotComeBack() {
+        var tables = new MemoryTables(StorageFormat.SHARED_LOG);
+        ChunkStorage chunks = MemoryStore.chunksOn(tables);
+        var store = new MemoryStore(chunks);
+        store.setLayout("m", new Layout(List.of("s"), "id"));
+        var rows = new PlainMap();
+        StoredPoint first = StoredPoint.read("m", Tags.parse("s=1"), "id=a", 1, Value.of(1));
+        rows.write(PlainMap.TRACK, List.of(first.withVersion(1)));
+        store.write(List.of(first.at(2, Value.of(2)).withVersion(2)));
+
+        assertThat(new Conversion(store, rows, chunks, tables).run(SILENT)).isZero();
+
+        assertThat(PlainMap.read(chunks, Selection.ALL)).containsExactly(List.of("s=1", 2L, "id=a", Value.of(2)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ROWS", "HALF_COPIED", "CHUNKS_WITHOUT_SHARED_LOG"})
+    void aProgramThatMeetsARestoredKeyspaceAcknowledgesNothing(Start start) {
+        var keyspace = new Keyspace(start);
+        var store = new MemoryStore(keyspace.process(keyspace.tables));
+        var small = List.of(StoredPoint.read("m", Tags.parse("s=2"), "", 1, Value.of(1)));
+
+        Stream.<ThrowingCallable>of(
+                        () -> write(7, 7).accept(store.storage()),
+                        () -> StoreException.await(store.write(small)),
+                        () -> store.storage().deleteInBucket(PlainMap.TRACK, Selection.ALL.in(Bucket.of(1))),
+                        store::compact)
+                .forEach(change -> assertThatThrownBy(change).hasMessageContaining("has to be migrated first"));
     }
 }

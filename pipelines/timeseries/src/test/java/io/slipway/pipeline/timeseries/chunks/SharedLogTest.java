@@ -57,10 +57,7 @@ class SharedLogTest {
                             ? CompletableFuture.runAsync(() -> {}, slowAppends::add)
                             : result;
                 });
-        var storage =
-                new ChunkStorage(watched, () -> Instant.ofEpochMilli(nowMs++), ids::nextLong, Runnable::run, logWeight);
-        storage.format().join();
-        return storage;
+        return new ChunkStorage(watched, () -> Instant.ofEpochMilli(nowMs++), ids::nextLong, Runnable::run, logWeight);
     }
 
     private static List<StoredPoint> point(String metric, long atMs, long value) {
@@ -279,19 +276,5 @@ class SharedLogTest {
                 .hasSize(1);
         assertThat(PlainMap.read(reader, new Selection(2, 2, Selection.ANY_SERIES)))
                 .hasSize(1);
-    }
-
-    @Test
-    void aKeyspaceOfTheEarlierFormatGetsNoEntries() {
-        var earlier = new MemoryTables(StorageFormat.CHUNKS);
-        var store = new MemoryStore(MemoryStore.chunksOn(earlier));
-
-        store.write(point("m", 1, 1));
-        store.write(point("m", 2, 2));
-        store.delete("m", 1, 1, Selection.ANY_SERIES);
-        store.compact();
-
-        assertThat(earlier.sharedEntries()).isZero();
-        assertThat(countAll(store.storage().forQuery())).isOne();
     }
 }

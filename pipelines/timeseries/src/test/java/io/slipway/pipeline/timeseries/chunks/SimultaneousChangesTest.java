@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -35,7 +36,7 @@ class SimultaneousChangesTest {
 
     /** A keyspace whose chunks have a compacted point with the value 1, and one in the log with 2. */
     private static final class Keyspace {
-        private final MemoryTables tables = new MemoryTables(StorageFormat.CHUNKS);
+        private final MemoryTables tables = new MemoryTables(StorageFormat.SHARED_LOG);
         private final PlainMap rows = new PlainMap();
         private final Random ids = new Random(1);
         private final ChunkStorage chunks = process(tables);
@@ -71,15 +72,14 @@ class SimultaneousChangesTest {
         }
 
         void deleteBucket(ChunkTables used) {
-            rows.drop();
-            new ConvertibleStorage(rows, process(used), used).deleteInBucket(PlainMap.TRACK, Selection.ALL.in(BUCKET));
+            process(used).deleteInBucket(PlainMap.TRACK, Selection.ALL.in(BUCKET));
         }
 
         /** Runs the last check of a conversion, for which only the rows have a point with the value 5. */
         void addMissingRow(ChunkTables used) {
             rows.write(PlainMap.TRACK, point(5, 5));
             ChunkStorage converting = process(used);
-            new Conversion(new MemoryStore(converting), rows, converting, used).verify((done, total) -> {});
+            new Conversion(new MemoryStore(converting), rows, converting, used).run((phase, done, total) -> {});
         }
 
         List<String> valuesAfterUpkeep() {
@@ -95,8 +95,9 @@ class SimultaneousChangesTest {
         void run(Keyspace keyspace, ChunkTables tables);
     }
 
+    /** With a detail, so that it goes to the track's own log. */
     private static List<StoredPoint> point(long atMs, long value) {
-        return List.of(StoredPoint.read("m", Tags.parse("s=1"), "", atMs, Value.of(value)));
+        return List.of(StoredPoint.read("m", Tags.parse("s=1"), "id=1", atMs, Value.of(value)));
     }
 
     @Test
@@ -140,8 +141,9 @@ class SimultaneousChangesTest {
         assertThat(keyspace.tables.manifest(PlainMap.TRACK, BUCKET).hasOtherAtEndOf(empty))
                 .isTrue();
 
-        new PointRemover(new MemoryStore(keyspace.chunks))
-                .remove(List.of(new Point("m", Tags.parse("s=1"), 2, Value.of(2))));
+        var store = new MemoryStore(keyspace.chunks);
+        store.setLayout("m", new Layout(List.of("s"), null));
+        new PointRemover(store).remove(List.of(new Point("m", Tags.parse("id=1,s=1"), 2, Value.of(2))));
         keyspace.tables.save(PlainMap.TRACK, BUCKET, compacted[0]);
 
         assertThat(keyspace.valuesAfterUpkeep()).contains("3").doesNotContain("2");
@@ -169,8 +171,11 @@ class SimultaneousChangesTest {
 
     @Test
     void aMissingRowDoesNotUndoASimultaneousDeletion() {
-        Consumer<Keyspace> delete = keyspace -> new ConvertibleStorage(keyspace.rows, keyspace.chunks, keyspace.tables)
-                .delete(PlainMap.TRACK, List.of(Deletion.between("s=1", 5, 5)));
+        List<Deletion> deletion = List.of(Deletion.between("s=1", 5, 5));
+        Consumer<Keyspace> delete = keyspace -> {
+            keyspace.rows.delete(PlainMap.TRACK, deletion); // as a program of release 0.4.0 does
+            keyspace.chunks.delete(PlainMap.TRACK, deletion);
+        };
 
         assertThat(results(Keyspace::addMissingRow, delete)).containsOnly(List.of("1", "2"));
     }

@@ -36,9 +36,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Several processes write, delete, read, compact and convert. Before and after each access to a table, the process may
- * crash, or stand still while others work. Every answer must be that of a plain map. A process lives until it crashes,
- * with all that it has cached, and serves several requests at a time.
+ * Rows are converted, and then several processes write, delete, read and compact. Before and after each access to a
+ * table, the process may crash, or stand still while others work. Every answer must be that of a plain map. A process
+ * lives until it crashes, with all that it has cached, and serves several requests at a time.
  */
 @SlowTest
 class StoragePropertyTest {
@@ -55,14 +55,12 @@ class StoragePropertyTest {
 
     private final class Program {
         private final ChunkTables used = disturbed(ChunkTables.class, tables, this);
-        private final RowStorage usedRows = disturbed(RowStorage.class, rows, this);
         private final ChunkStorage chunks = new ChunkStorage(
                 used,
                 () -> Instant.ofEpochMilli(nowMs++),
                 random::nextLong,
                 Runnable::run,
                 random.nextInt(4) == 0 ? 500 : 100_000);
-        private final Storage storage = new ConvertibleStorage(usedRows, chunks, used);
         private final Upkeep upkeep =
                 chunks.upkeep(Duration.ofMillis(random.nextInt(200)), Duration.ofMillis(150L * random.nextInt(3)));
 
@@ -93,10 +91,8 @@ class StoragePropertyTest {
     private final List<String> free = new ArrayList<>(RandomChanges.SERIES);
 
     private long nowMs = 1;
-    private boolean mayConvert;
-    private boolean mayShare;
+    private boolean converted;
     private int depth;
-    private int unfinishedChanges;
     private boolean calm;
     private int compared;
     private int otherWrites;
@@ -109,14 +105,17 @@ class StoragePropertyTest {
     @MethodSource("seeds")
     void answersLikeAPlainMap(long seed) {
         random.setSeed(seed);
+        for (int step = 0; step < 10; step++) {
+            Consumer<Storage> change = changes.next(RandomChanges.SERIES.subList(0, 1 + step % 4));
+            change.accept(rows);
+            change.accept(model);
+        }
+        convert();
         for (int step = 0; step < 150; step++) {
-            mayConvert = step > 20;
-            mayShare = step > 40;
             act();
         }
 
         calm = true;
-        convert();
         nowMs += Duration.ofDays(2).toMillis();
         Upkeep upkeep = new Program().chunks.upkeep(Duration.ZERO, Duration.ZERO);
         for (int round = 0; round < 5; round++) {
@@ -127,7 +126,7 @@ class StoragePropertyTest {
         assertThat(compared).isPositive();
         programs.add(new Program());
         for (Program program : programs) {
-            assertThat(PlainMap.read(program.storage.forQuery(), COMPARED)).isEqualTo(model.expected(COMPARED));
+            assertThat(PlainMap.read(program.chunks.forQuery(), COMPARED)).isEqualTo(model.expected(COMPARED));
             compareOthers(program);
         }
         assertThat(tables.sharedEntries()).as("only the checkpoint is left").isOne();
@@ -143,12 +142,10 @@ class StoragePropertyTest {
 
     private void act() {
         Collections.shuffle(free, random);
-        int choice = random.nextInt(20);
+        int choice = random.nextInt(18);
         List<String> series = List.copyOf(free.subList(0, choice > 12 ? 0 : random.nextInt(free.size() + 1)));
         free.removeAll(series);
-        if (choice >= 18 && mayConvert && (choice == 19 || format() != StorageFormat.SHARED_LOG)) {
-            succeeds(this::convert);
-        } else if (series.isEmpty()) {
+        if (series.isEmpty()) {
             succeeds(this::writeBusySeries);
             succeeds(this::writeOthers);
             program().keepUp();
@@ -169,27 +166,18 @@ class StoragePropertyTest {
         free.addAll(series);
     }
 
-    /** Only to chunks: rows could put the write and a simultaneous deletion in the other order. */
     private void writeBusySeries() {
-        if (format().hasChunks()) {
-            var point = StoredPoint.read(PlainMap.TRACK.metric(), BUSY, "", random.nextInt(-2, 2), Value.of(1));
-            StoreException.await(program().chunks.write(PlainMap.TRACK, List.of(point)));
-        }
-    }
-
-    private StorageFormat format() {
-        return tables.state().join().format();
+        var point = StoredPoint.read(PlainMap.TRACK.metric(), BUSY, "", random.nextInt(-2, 2), Value.of(1));
+        StoreException.await(storage().write(PlainMap.TRACK, List.of(point)));
     }
 
     private void writeOthers() {
-        if (format().hasChunks()) {
-            int atMs = otherWrites++;
-            Map<Track, List<StoredPoint>> points = new LinkedHashMap<>();
-            OTHERS.forEach(track -> points.put(
-                    track, List.of(StoredPoint.read(track.metric(), BUSY, "", atMs, Value.of((long) atMs)))));
-            StoreException.await(program().chunks.write(points));
-            acknowledged.set(atMs);
-        }
+        int atMs = otherWrites++;
+        Map<Track, List<StoredPoint>> points = new LinkedHashMap<>();
+        OTHERS.forEach(track ->
+                points.put(track, List.of(StoredPoint.read(track.metric(), BUSY, "", atMs, Value.of((long) atMs)))));
+        StoreException.await(storage().write(points));
+        acknowledged.set(atMs);
     }
 
     private void compareOthers(Program program) {
@@ -197,7 +185,7 @@ class StoragePropertyTest {
         if (expected.isEmpty()) {
             return;
         }
-        PointSource source = program.storage.forQuery();
+        PointSource source = program.chunks.forQuery();
         assertThat(source.metricNames()).contains("n", "o");
         for (Track track : OTHERS) {
             var missing = (BitSet) expected.clone();
@@ -210,29 +198,24 @@ class StoragePropertyTest {
     }
 
     private void change(Consumer<Storage> change) {
-        unfinishedChanges++;
         for (int attempt = 0; !succeeds(() -> change.accept(storage())); attempt++) {
             assertThat(attempt).isLessThan(200);
         }
-        unfinishedChanges--;
         change.accept(model);
     }
 
+    /** It can crash, and the others wait for it. */
     private void convert() {
-        Program program = program();
-        var conversion =
-                new Conversion(new MemoryStore(program.storage), program.usedRows, program.chunks, program.used);
-        if (depth == 0) {
-            conversion.abandonCopies();
-        }
-        conversion.copy((done, total) -> {});
-        long missing = conversion.verify((done, total) -> {});
-        if (unfinishedChanges == 0) {
-            assertThat(missing).isZero();
-        }
-        conversion.dropRows();
-        if (mayShare) {
-            conversion.shareLog();
+        for (int attempt = 0; !converted; attempt++) {
+            assertThat(attempt).isLessThan(200);
+            Program program = program();
+            var conversion = new Conversion(
+                    new MemoryStore(program.chunks),
+                    disturbed(RowStorage.class, rows, program),
+                    program.chunks,
+                    program.used);
+            converted = succeeds(
+                    () -> assertThat(conversion.run((phase, done, total) -> {})).isZero());
         }
     }
 
@@ -251,7 +234,7 @@ class StoragePropertyTest {
     }
 
     private Storage storage() {
-        return program().storage;
+        return program().chunks;
     }
 
     private Program program() {
@@ -287,7 +270,7 @@ class StoragePropertyTest {
             programs.removeIf(one -> one == program && random.nextInt(3) == 0);
             throw new Crash();
         }
-        if (!calm && depth < 2 && random.nextInt(depth == 0 ? 70 : 600) == 0) {
+        if (!calm && converted && depth < 2 && random.nextInt(depth == 0 ? 70 : 600) == 0) {
             depth++;
             try {
                 for (int left = random.nextInt(1, 8); left > 0; left--) {

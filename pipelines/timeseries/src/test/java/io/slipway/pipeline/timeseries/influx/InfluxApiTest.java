@@ -2,7 +2,6 @@ package io.slipway.pipeline.timeseries.influx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.chunks.ConvertibleStorage;
 import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layouts;
@@ -14,7 +13,6 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
-import io.slipway.pipeline.timeseries.testing.PlainMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -121,9 +119,7 @@ class InfluxApiTest {
         Upkeep upkeep = MemoryStore.chunksOn(tables).upkeep(Duration.ofHours(1), Duration.ofHours(1));
         upkeep.findMerges(found);
         for (int instance = 1; instance <= 2; instance++) {
-            var storage = new ConvertibleStorage(new PlainMap(), MemoryStore.chunksOn(tables), tables);
-            storage.format();
-            var own = new InfluxApi(new MemoryStore(storage), () -> NOW, written);
+            var own = new InfluxApi(new MemoryStore(MemoryStore.chunksOn(tables)), () -> NOW, written);
             Map.of(
                             "db" + instance,
                             "shared,h=a value=1 60000000000",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Value;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class BackpressureTest {
@@ -26,14 +27,15 @@ class BackpressureTest {
 
     @Test
     void pausesWhileEnoughBatchesAreReadyAndResumesBeforeTheyRunOut() {
-        var singleRows = new Batcher(1, MAX_BYTES);
-        while (!backpressure.isPaused(singleRows, 0)) {
-            add(singleRows);
+        var singleRows = new Batcher(1, Long.MAX_VALUE);
+        var roomy = new Backpressure(Long.MAX_VALUE, 4);
+        while (!roomy.isPaused(singleRows, 0)) {
+            add(singleRows, "m", "x".repeat(300 * 1024));
         }
         assertThat(singleRows.readyBatches()).isEqualTo(5);
 
-        while (backpressure.isPaused(singleRows, 0)) {
-            assertThat(singleRows.next(0, 0)).isNotNull();
+        while (roomy.isPaused(singleRows, 0)) {
+            singleRows.finished(Objects.requireNonNull(singleRows.next(0, 0)));
         }
         assertThat(singleRows.readyBatches()).isEqualTo(2);
     }
@@ -71,11 +73,11 @@ class BackpressureTest {
     }
 
     private void add() {
-        add(batcher);
+        add(batcher, "m" + rows++, "");
     }
 
-    private void add(Batcher to) {
-        StoredPoint placed = new StoredPoint("m", "s" + rows++, new Bucket(0), 5, "", 0, Value.of(1));
+    private void add(Batcher to, String metric, String detail) {
+        StoredPoint placed = new StoredPoint(metric, "s", new Bucket(0), 5, detail, 0, Value.of(1));
         var message = new Received("t", 0, 0, 0, new byte[0]);
         to.add(new Batcher.Pending(placed, message, new OffsetTracker().add(1, 1)), 0);
     }

@@ -48,7 +48,7 @@ class LongRangesTest {
     private static final long DAY = 86_400;
     private static final int MAX_POINTS = 1000;
 
-    private final MemoryTables tables = new MemoryTables(StorageFormat.CHUNKS);
+    private final MemoryTables tables = new MemoryTables(StorageFormat.SHARED_LOG);
     private final MemoryStore store = new MemoryStore(MemoryStore.chunksOn(tables));
     private final QueryApi kairos =
             new QueryApi(store, InstantSource.system(), new ProgramStatus("query", InstantSource.system()), MAX_POINTS);

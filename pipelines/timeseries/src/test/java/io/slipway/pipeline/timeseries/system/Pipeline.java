@@ -3,7 +3,6 @@ package io.slipway.pipeline.timeseries.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
@@ -54,18 +53,28 @@ final class Pipeline implements AutoCloseable {
 
     /** Creates the tables in this process, for tests that need nothing else of schema. */
     Pipeline withTables() {
-        try (Keyspace keyspace = Keyspace.open(StoreAddress.from(new Settings(new String[0], settings)))) {
+        try (Keyspace keyspace = Keyspace.open(address())) {
             Objects.requireNonNull(
-                    new Migrator(keyspace, 1, StorageFormat.SHARED_LOG).migrate(), "another has the lease");
+                    new Migrator(keyspace, 1).migrate(new Migrator.Caller() {}), "another has the lease");
         }
         return this;
     }
 
     /** Starts schema and waits until the tables exist. */
     Pipeline migrated() {
-        ProgramProcess schema = start("SchemaProgram").awaitHealthy();
-        schema.close();
+        startSchema().close();
         return this;
+    }
+
+    /** Starts schema and waits for its migration, during which it can be healthy already. */
+    ProgramProcess startSchema() {
+        ProgramProcess schema = start("SchemaProgram");
+        schema.await("it has migrated", LONG, () -> schema.status().path("done").asBoolean());
+        return schema;
+    }
+
+    StoreAddress address() {
+        return StoreAddress.from(new Settings(new String[0], settings));
     }
 
     /** Sends a source's input and waits until all of it is acknowledged. */

@@ -7,18 +7,13 @@ import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
-import io.slipway.pipeline.timeseries.core.Deletion;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
-import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.query.PointWriter;
@@ -40,7 +35,7 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Rows, their conversion, and chunks on a real Cassandra, in a keyspace with the tables of release 0.1.0. */
+/** Chunks on a real Cassandra, in a keyspace that has had the tables and a point of release 0.1.0. */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class PointStoreTest {
@@ -50,54 +45,33 @@ class PointStoreTest {
                 new String[0],
                 Map.of("CASSANDRA_CONTACT_POINTS", servers.cassandra().address(), "CASSANDRA_KEYSPACE", "earlier")));
         createAsReleased(address);
-        try (PointStore unmigrated = PointStore.open(address)) {
-            assertThat(points(unmigrated, "crimes")).hasSize(1);
-        }
+        assertThatThrownBy(() -> PointStore.open(address)).hasMessageContaining("keyspace earlier is not migrated yet");
 
-        try (Keyspace keyspace = Keyspace.open(address);
-                PointStore store =
-                        PointStore.open(keyspace, new Migrator(keyspace, 1, StorageFormat.CHUNKS)::migrate)) {
-            assertThat(store.storage().format()).isEqualTo(StorageFormat.ROWS);
-            assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
-            new PointWriter(store).write(List.of(point("crimes", "district=008,id=7,type=THEFT", 5)));
-            assertThat(points(store, "crimes")).hasSize(1);
-            correctsAndDeletes(store);
-            convertsWhilePointsChange(store, address);
-            correctsAndDeletes(store);
-            store.setLayout("crimes", Layout.PLAIN);
-            assertThat(store.layouts().of("crimes")).isEqualTo(Layout.PLAIN);
+        try (Keyspace keyspace = Keyspace.open(address)) {
+            assertThat(new Migrator(keyspace, 1).migrate(new Migrator.Caller() {}))
+                    .isEqualTo(new Migrator.Outcome(3, "5"));
+            try (PointStore store = PointStore.open(keyspace)) {
+                assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
+                new PointWriter(store).write(List.of(point("crimes", "district=008,id=7,type=THEFT", 5)));
+                assertThat(points(store, "crimes")).hasSize(1);
+                compactsWhilePointsChange(store, address);
+                correctsAndDeletes(store);
+                store.setLayout("crimes", Layout.PLAIN);
+                assertThat(store.layouts().of("crimes")).isEqualTo(Layout.PLAIN);
+            }
         }
     }
 
-    /** Without events: rows remember the deletion of an old version, and the map does not. */
-    private static void convertsWhilePointsChange(PointStore store, StoreAddress address) {
-        store.delete("m", QueryJson.FIRST_MS, QueryJson.LAST_MS, Selection.ANY_SERIES);
+    private static void compactsWhilePointsChange(PointStore store, StoreAddress address) {
         var model = new PlainMap();
         var changes = new RandomChanges(new Random(1));
-        Runnable change = () -> {
-            Consumer<Storage> next = changes.next(RandomChanges.SERIES.subList(0, 3));
-            next.accept(store.storage());
-            next.accept(model);
-            assertThat(PlainMap.read(store.storage(), Selection.ALL)).isEqualTo(model.expected(Selection.ALL));
-        };
-        IntStream.range(0, 10).forEach(i -> change.run());
         try (PointStore other = PointStore.open(address)) {
-            repeatsADeletionThatOnlyReachedTheRows(store);
-            assertThat(other.conversion().copy((done, total) -> change.run())).isPositive();
-            assertThat(other.conversion().verify((done, total) -> change.run())).isZero();
-            List<StoredPoint> missing = List.of(StoredPoint.read("m", Tags.parse("s=old"), "", 1, Value.of(7)));
-            StoreException.await(store.conversion().rows().write(PlainMap.TRACK, missing));
-            model.write(PlainMap.TRACK, missing);
-            assertThat(other.conversion().verify((done, total) -> {})).isOne();
-            other.conversion().dropRows();
             Upkeep upkeep = other.upkeep(Duration.ZERO, Duration.ZERO);
-            for (int i = 0; i < 10; i++) {
-                upkeep.run();
-                change.run();
-            }
-            other.conversion().shareLog();
-            for (int i = 0; i < 30; i++) {
-                change.run();
+            for (int i = 0; i < 40; i++) {
+                Consumer<Storage> next = changes.next(RandomChanges.SERIES.subList(0, 3 + i % 2));
+                next.accept(store.storage());
+                next.accept(model);
+                assertThat(PlainMap.read(store.storage(), Selection.ALL)).isEqualTo(model.expected(Selection.ALL));
                 assertThat(PlainMap.read(other.storage().forQuery(), Selection.ALL))
                         .isEqualTo(model.expected(Selection.ALL));
                 if (i % 3 == 0) {
@@ -106,31 +80,8 @@ class PointStoreTest {
             }
             IntStream.range(0, 4).forEach(i -> upkeep.run());
             assertThat(upkeep.unsettled()).isZero();
-            change.run();
         }
-        assertThat(store.conversion().rows().exists()).isFalse();
-        assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
         store.delete("m", QueryJson.FIRST_MS, QueryJson.LAST_MS, Selection.ANY_SERIES);
-    }
-
-    /** Stops a conversion before its last bucket, which is not that of the crimes. */
-    private static void repeatsADeletionThatOnlyReachedTheRows(PointStore store) {
-        List<Point> unwanted = List.of(point("crimes", "district=008,id=8,type=THEFT", 6));
-        new PointWriter(store).write(unwanted);
-        assertThatThrownBy(() -> store.conversion().copy((done, total) -> {
-                    if (done == total - 1) {
-                        throw new IllegalStateException("stopped");
-                    }
-                }))
-                .hasMessage("stopped");
-        store.conversion()
-                .rows()
-                .delete(Track.pointsOf("crimes"), List.of(Deletion.between("district=008,type=THEFT", 6, 6)));
-
-        var remover = new PointRemover(store);
-        remover.remove(unwanted);
-
-        assertThat(remover.found()).isOne();
     }
 
     private static void correctsAndDeletes(PointStore store) {

@@ -19,6 +19,9 @@ import java.time.Duration;
  *       report of a sink and Flyway's history.
  *   <li>0.3.0 has chunks, with the write time of each cell, because these decide later changes. Its blocks have points,
  *       summaries, events, roll-ups and the end of a series. Its log adds to them, and replaces and deletes some.
+ *   <li>0.4.0 has written the same changes three times: 0.4.0-shared with the shared log, 0.4.0-rows as rows, and
+ *       0.4.0-converting as rows whose conversion was killed within a bucket, before the last changes. The history of
+ *       these has only a baseline, since that release created its tables without Flyway.
  * </ul>
  */
 final class SavedKeyspace {
@@ -41,6 +44,7 @@ final class SavedKeyspace {
                         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofMinutes(1))
                         .build())
                 .build()) {
+            session.execute("DROP KEYSPACE IF EXISTS " + keyspace);
             for (String line : Files.readAllLines(FOLDER.resolve("keyspace-" + release + ".cql"))) {
                 session.execute(line.replaceFirst("timeseries", keyspace));
             }

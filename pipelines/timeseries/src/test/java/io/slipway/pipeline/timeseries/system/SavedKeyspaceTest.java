@@ -1,10 +1,16 @@
 package io.slipway.pipeline.timeseries.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.Await;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -12,9 +18,15 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Today's programs on the {@link SavedKeyspace}. */
 @ExtendWith(Servers.Extension.class)
@@ -22,78 +34,112 @@ import org.junit.jupiter.api.io.TempDir;
 class SavedKeyspaceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @Test
-    void migratesItAndAnswersAsTheReleaseDid(Servers servers, @TempDir Path folder) throws IOException {
-        SavedKeyspace.loadAs("saved", servers);
-        JsonNode answers =
-                JSON.readTree(SavedKeyspace.FOLDER.resolve("answers-0.2.0.json").toFile());
-        assertThat(answers).hasSize(16);
-        try (var pipeline = new Pipeline(
-                folder, "saved", servers.kafka().address(), servers.cassandra().address())) {
-            try (ProgramProcess first = pipeline.start("SchemaProgram").awaitHealthy()) {
-                assertThat(first.http().get("/storage").path("format").asText()).isEqualTo("rows");
-            }
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
-            compareWithRollUps(query, answers);
+    private static Pipeline load(String release, String keyspace, Servers servers, Path folder) throws IOException {
+        SavedKeyspace.load(release, keyspace, servers);
+        return new Pipeline(
+                folder, keyspace, servers.kafka().address(), servers.cassandra().address());
+    }
 
-            ProgramProcess schema =
-                    pipeline.with("STORAGE", "convert").start("SchemaProgram").awaitHealthy();
-            assertThat(schema.http().get("/storage").path("format").asText()).isEqualTo("chunks");
-            compareWithRollUps(query, answers);
-            assertThat(query.http().get("/api/v1/sinks").toString()).contains("timeseries-points");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0-shared", "0.4.0-rows", "0.4.0-converting"})
+    void migratesItAndAnswersAsTheReleaseDid(String release, Servers servers, @TempDir Path folder) throws IOException {
+        try (Pipeline pipeline = load(release, "saved_" + release.replaceAll("\\W", ""), servers, folder)) {
+            ProgramProcess query = pipeline.withTables().start("QueryProgram").awaitHealthy();
+            compare(query, release);
+
+            try (Keyspace keyspace = Keyspace.open(pipeline.address());
+                    PointStore store = PointStore.open(keyspace)) {
+                assertThat(keyspace.tables()).doesNotContain("points", "series_ends", "series", "buckets");
+                Upkeep upkeep = store.upkeep(Duration.ZERO, Duration.ZERO);
+                Await.value("the log is compacted", Pipeline.LONG, () -> {
+                    upkeep.run();
+                    return upkeep.unsettled() == 0 ? true : null;
+                });
+            }
+            compare(query, release);
+        }
+    }
+
+    /** Each run gets one step further than the last. The definition of release 0.4.0 still asks for rows. */
+    @Test
+    void queriesWaitUntilSchemaHasEndedAnInterruptedMigration(Servers servers, @TempDir Path folder)
+            throws IOException {
+        try (Pipeline pipeline = load("0.4.0-rows", "resumed", servers, folder).with("STORAGE", "rows");
+                Keyspace keyspace = Keyspace.open(pipeline.address());
+                PointStore store = PointStore.toConvert(keyspace)) {
+            Set<String> steps = new HashSet<>();
+            while (steps.stream().noneMatch(step -> step.startsWith("verified") && step.endsWith(", 1 left"))) {
+                assertThatThrownBy(() -> store.conversion().run((phase, done, total) -> {
+                            if (steps.add(phase + " " + done + ", " + (total - done) + " left")) {
+                                throw new CancellationException();
+                            }
+                        }))
+                        .isInstanceOf(CancellationException.class);
+                assertThatThrownBy(() -> PointStore.open(keyspace)).hasMessageContaining("is not migrated yet");
+            }
+            assertThat(steps).hasSizeGreaterThan(40);
+
+            ProgramProcess query = pipeline.start("QueryProgram");
+            awaitWaiting(query);
+            ProgramProcess schema = pipeline.startSchema();
+
+            assertThat(schema.process().output()).containsPattern("resumed is being migrated .* buckets are verified");
+            assertThat(schema.http().get("/storage").path("sharedLog").asBoolean())
+                    .isTrue();
+            compare(query.awaitHealthy(), "0.4.0-rows");
         }
     }
 
     @Test
-    void readsBlocksAndLogOfChunksAndCompactsThem(Servers servers, @TempDir Path folder) throws IOException {
-        SavedKeyspace.load("0.3.0", "chunked", servers);
-        JsonNode answers =
-                JSON.readTree(SavedKeyspace.FOLDER.resolve("answers-0.3.0.json").toFile());
-        assertThat(answers).hasSize(21);
+    @LongTest(guards = "timeseries")
+    void aProgramEndsAfterARestoreAndMigratesIfSchemaDoesNot(Servers servers, @TempDir Path folder) throws IOException {
         try (var pipeline = new Pipeline(
                 folder,
-                "chunked",
+                "restored",
                 servers.kafka().address(),
                 servers.cassandra().address())) {
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
-            compare(query, answers);
+            ProgramProcess before = pipeline.withTables().start("QueryProgram").awaitHealthy();
 
-            ProgramProcess schema = pipeline.with("COMPACT_AFTER_SECONDS", "1")
-                    .with("KEEP_REPLACED_SECONDS", "0")
-                    .start("SchemaProgram")
-                    .awaitHealthy();
-            assertThat(schema.http().get("/storage").path("format").asText()).isEqualTo("chunks");
-            schema.await(
-                    "the log is compacted",
-                    Pipeline.LONG,
-                    () -> schema.http().get("/storage").path("uncompacted").asInt(-1) == 0);
-            assertThat(schema.http().get("/storage").path("sharedLog").asBoolean())
-                    .isFalse();
-            compare(query, answers);
+            SavedKeyspace.load("0.2.0", "restored", servers);
 
-            ProgramProcess sharing =
-                    pipeline.with("STORAGE", "share-log").start("SchemaProgram").awaitHealthy();
-            assertThat(sharing.http().get("/storage").path("sharedLog").asBoolean())
-                    .isTrue();
-            compare(query, answers);
+            Await.value("it has ended", Pipeline.LONG, () -> before.process().isAlive() ? null : true);
+            assertThat(before.process().output()).contains("restored from a backup");
+            ProgramProcess query = pipeline.start("QueryProgram");
+            awaitWaiting(query);
+            compare(query.awaitHealthy(), "0.2.0");
         }
     }
 
-    private static void compareWithRollUps(ProgramProcess query, JsonNode answers) throws IOException {
-        compare(query, answers);
-        JsonNode overRollUps =
-                query.http().get("/api/v1/query?query=sum_over_time(meter%5B7d%5D)&time=2025-01-03T00:00:00Z");
-        assertThat(overRollUps.at("/data/result/0/value/1").asText()).isEqualTo("5");
+    private static void awaitWaiting(ProgramProcess program) {
+        program.await(
+                "it says why it waits",
+                Pipeline.LONG,
+                () -> program.status().path("lastError").asText().contains("is not migrated yet"));
     }
 
-    private static void compare(ProgramProcess query, JsonNode answers) throws IOException {
+    private static void compare(ProgramProcess query, String release) throws IOException {
+        JsonNode answers = JSON.readTree(
+                SavedKeyspace.FOLDER.resolve("answers-" + release + ".json").toFile());
+        assertThat(answers).hasSizeGreaterThan(15);
         for (var answer : answers.properties()) {
+            // Rows still named the tags of a metric whose points were all deleted.
+            String expected = answer.getValue().asText().replaceFirst("^(metric,time,value),\\w+(\r\n)\\z", "$1$2");
+            if (release.matches("0.4.0-(rows|converting)")) {
+                // The correction of this order was not applied yet. The migration applies it, as a later write would.
+                expected = expected.replace("orders,2025-06-01T10:00:00Z,20,1,a\r\n", "");
+            }
             try (InputStream in =
                     URI.create(query.http().root() + answer.getKey()).toURL().openStream()) {
                 assertThat(parsed(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
                         .as(answer.getKey())
-                        .isEqualTo(parsed(answer.getValue().asText()));
+                        .isEqualTo(parsed(expected));
             }
+        }
+        if (release.equals("0.2.0")) {
+            JsonNode overRollUps =
+                    query.http().get("/api/v1/query?query=sum_over_time(meter%5B7d%5D)&time=2025-01-03T00:00:00Z");
+            assertThat(overRollUps.at("/data/result/0/value/1").asText()).isEqualTo("5");
+            assertThat(query.http().get("/api/v1/sinks").toString()).contains("timeseries-points");
         }
     }
 

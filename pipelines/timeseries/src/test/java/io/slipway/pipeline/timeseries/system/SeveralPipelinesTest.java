@@ -1,7 +1,11 @@
 package io.slipway.pipeline.timeseries.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
@@ -25,11 +29,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installations beside one of release 0.2.0, with real Kafka and Cassandra. Only the cluster's list of apps is a fake. */
+/**
+ * Installations beside a restored one that has not started, with real Kafka and Cassandra. Only the cluster's list of
+ * apps is a fake.
+ */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class SeveralPipelinesTest {
-    private static final String EARLIER_DEFINITION = "";
+    private static final String GIVEN_KEYSPACE = "group";
     private static final String DEFAULTS = "group,keyspace";
     private static final String CRIMES =
             Checkout.path("pipelines/timeseries/sample/crimes-1000.csv").toString();
@@ -56,11 +63,11 @@ class SeveralPipelinesTest {
         cluster.close();
     }
 
-    /** The first installation runs no program of today. */
+    /** No program of the first installation runs. */
     private void installFirst(String keyspace) throws IOException {
         common = keyspace;
         SavedKeyspace.loadAs(keyspace, servers);
-        install("/first", "timeseries-points", EARLIER_DEFINITION).close();
+        install("/first", "timeseries-points", GIVEN_KEYSPACE).close();
     }
 
     private Pipeline install(String name, String topic, String ownNames) {
@@ -107,7 +114,7 @@ class SeveralPipelinesTest {
     @Test
     void retentionSparesAnotherInstallationInTheKeyspaceUntilItIsNamed() throws IOException {
         installFirst("shared");
-        try (Pipeline second = install("/second", "timeseries-points", EARLIER_DEFINITION)) {
+        try (Pipeline second = install("/second", "timeseries-points", GIVEN_KEYSPACE)) {
             assertThat(expireAll(second)).contains("retention.also-for=/first");
             assertThat(has(common, "meter")).isTrue();
 
@@ -117,11 +124,48 @@ class SeveralPipelinesTest {
     }
 
     @Test
+    void theMigrationWaitsWhileAnOldProgramCanWriteRows() throws IOException {
+        installFirst("old_writer");
+        try (WebServer old = WebServer.start(
+                        new WebServer.Address("127.0.0.1", 0, List.of()),
+                        new ProgramStatus("sink", InstantSource.system()),
+                        () -> Map.of("version", "0.2.0"),
+                        request -> Response.error(404, "unknown path"));
+                Pipeline second = install("/second", "other", GIVEN_KEYSPACE);
+                Keyspace keyspace = Keyspace.open(second.address())) {
+            Object stopped = apps.get("/first");
+            ObjectNode running = new ObjectMapper().valueToTree(stopped);
+            running.putArray("tasks")
+                    .addObject()
+                    .put("appId", "/first/sink")
+                    .put("host", "127.0.0.1")
+                    .putArray("ports")
+                    .add(old.port());
+            apps.put("/first", running);
+
+            ProgramProcess schema = second.start("SchemaProgram").awaitHealthy();
+
+            assertThat(schema.http().get("/questions/show-warnings").toString())
+                    .contains(
+                            "cannot be migrated yet: a task of /first/sink runs Slipway 0.2.0", "app stop /first/sink");
+            assertThatThrownBy(() -> PointStore.open(second.address())).hasMessageContaining("is not migrated yet");
+
+            apps.put("/first", stopped);
+            schema.await(
+                    "it is done",
+                    Pipeline.LONG,
+                    () -> schema.status().path("done").asBoolean());
+            assertThat(keyspace.tables()).doesNotContain("points");
+            assertThat(schema.http().get("/questions/show-warnings").toString()).doesNotContain("migrated");
+        }
+    }
+
+    @Test
     @LongTest(guards = "timeseries")
     void retentionSparesHiddenAndRemovedInstallations() throws IOException {
         installFirst("hidden");
         Object first = apps.remove("/first");
-        try (Pipeline second = install("/second", "other", "group")) {
+        try (Pipeline second = install("/second", "other", GIVEN_KEYSPACE)) {
             assertThat(expireAll(second)).contains("also-for=topic:timeseries-points\"");
             apps.put("/first", first);
             second.migrated();
@@ -135,6 +179,7 @@ class SeveralPipelinesTest {
     @LongTest(guards = "timeseries")
     void aNewInstallationHasItsOwnKeyspaceAndGroupAlsoOnTheTopicOfAnother() throws IOException {
         installFirst("beside");
+        install("/first", "timeseries-points", GIVEN_KEYSPACE).withTables().close();
         try (Pipeline second = install("/new-one", "fresh", DEFAULTS)) {
             second.migrated().send(CRIMES);
             assertThat(consume(second)).isEqualTo("timeseries-sink-timeseries_new_one");
@@ -159,13 +204,13 @@ class SeveralPipelinesTest {
 
     @Test
     @LongTest(guards = "timeseries")
-    void anUnrecordedInstallationFindsItsKeyspaceAndGroupAfterAnUninstall() throws IOException {
+    void aRecordedInstallationFindsItsKeyspaceAndGroupAfterAnUninstall() throws IOException {
         installFirst("returning");
-        try (Pipeline before = install("/again", "sensors", EARLIER_DEFINITION)) {
-            assertThat(consume(before)).isEqualTo("timeseries-sink");
+        try (Pipeline before = install("/again", "sensors", GIVEN_KEYSPACE)) {
+            assertThat(consume(before.migrated())).isEqualTo("timeseries-sink");
         }
         try (Pipeline again = install("/again", "sensors", DEFAULTS)) {
-            assertThat(expireAll(again)).startsWith("returning ").contains("also-for=/first,earlier");
+            assertThat(expireAll(again)).startsWith("returning ").contains("also-for=/first\"");
             assertThat(consume(again)).isEqualTo("timeseries-sink");
         }
         try (Pipeline recorded = install("/first", "changed", DEFAULTS)) {

@@ -79,9 +79,7 @@ class UserFileTest {
         }
         var counts = new Summary();
         file.read(understanding, counts, points -> {});
-        return Objects.requireNonNullElseGet(
-                understanding.question(counts),
-                () -> understanding.assumptions(counts).get(0));
+        return Objects.requireNonNull(understanding.question(counts));
     }
 
     private List<String> remarks(String content) throws IOException {
@@ -523,24 +521,15 @@ class UserFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            date,v~12/31/27,2                | 2027-12-31T00:00:00Z 2
-            date,v~24/03/15,1~25/03/15,2     | 2015-03-24T00:00:00Z 1
-            date,NO,O3~2024-01-01,7,30       | {NO=7} 2024-01-01T00:00:00Z 30
-            date,v~2024-01-01,1~2024-01-01,2 | 2024-01-01T00:00:00Z 1
-            date,v~12/31/99,2                |
-            date,v~2024010100,1              |
-            date,v~05/03/24,1                |
+            date,v~12/31/27,2                | first-year
+            date,v~24/03/15,1~25/03/15,2     | time-format
+            date,NO,O3~2024-01-01,7,30       | value
+            date,v~2024-01-01,1~2024-01-01,2 | duplicates
+            date,v~12/31/99,2                | first-year
+            date,v~2024010100,1              | time-format
+            date,v~05/03/24,1                | time-format
             """)
-    void assumesOnlyAPlausibleReading(String lines, String first) throws IOException {
-        String content = lines.replace('~', '\n');
-        Understanding found =
-                file(content.getBytes(StandardCharsets.UTF_8)).understand(options("zone=UTC"), NOW, Layouts.DEFAULTS);
-        if (first == null) {
-            assertThat(found.questions()).hasSize(1);
-        } else {
-            assertThat(points(content, "zone=UTC").get(0)).endsWith(first);
-            assertThat(found.question(summary)).isNull();
-            assertThat(found.assumptions(summary)).hasSize(1);
-        }
+    void asksAlsoIfOneReadingIsLikelier(String lines, String option) throws IOException {
+        assertThat(question(lines.replace('~', '\n'), "zone=UTC").option()).isEqualTo(option);
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Series;
+import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Track;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The points of one metric in a sorted map: what every storage must behave like. Tags must be ASCII. */
-public final class PlainMap implements RowStorage {
+public final class PlainMap implements Storage, RowStorage {
     public static final Track TRACK = Track.pointsOf("m");
 
     private record Key(String series, long atMs, String detail) {}

@@ -16,7 +16,7 @@ public record LogResult(List<LogLine> lines, boolean more, int tasks, List<Gap> 
     /**
      * Output that could not be searched.
      *
-     * @param cause {@code deleted}, {@code time-limit}, {@code unreadable}, {@code unreachable} or {@code old-agent}
+     * @param cause {@code deleted}, {@code time-limit}, {@code unreadable} or {@code unreachable}
      * @param until it has no line after this time
      */
     public record Gap(String node, String cause, String message, Optional<Instant> until) {}

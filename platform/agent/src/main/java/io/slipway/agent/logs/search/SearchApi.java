@@ -21,7 +21,7 @@ public final class SearchApi {
     /** Only for POST: the front door lets all users GET what it does not know of an agent. */
     public static final String PATH = "/logs/search";
 
-    /** For the query of a group. Agents before 0.3 answer 404 here; at {@link #PATH} they would find nothing. */
+    /** For the query of a group. */
     public static final String GROUP_PATH = PATH + "/group";
 
     private static final Duration TIME_MAX = Duration.ofSeconds(5);

@@ -26,8 +26,9 @@ public record ClusterCheck(SlipwayClient client) implements ClusterView {
                 default -> client.apps().find(member.id()).map(App::json).orElse(Json.MISSING);
             };
         } catch (ClientException e) {
-            if (e.status() / 100 == 4) {
-                return Json.MISSING; // the change itself gets the better message
+            // The job does not exist, or the id is not valid, for which the change itself gets the better message.
+            if (List.of(400, 404, 422).contains(e.status())) {
+                return Json.MISSING;
             }
             throw e;
         }

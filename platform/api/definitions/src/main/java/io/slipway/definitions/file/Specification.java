@@ -183,7 +183,7 @@ public record Specification(String id, List<Json> apps, List<String> places) {
     }
 
     /** The definition with the number of instances that the app has now, also if only one of them is for every node. */
-    public static Json withInstancesOf(App now, Json definition) {
+    private static Json withInstancesOf(App now, Json definition) {
         int running = Math.max(now.instances(), now.wanted());
         boolean pod = new App(definition).isPod();
         int count = (pod ? definition.get("scheduling") : definition)

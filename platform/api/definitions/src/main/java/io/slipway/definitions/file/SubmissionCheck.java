@@ -5,11 +5,11 @@ import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
 import io.slipway.definitions.translation.Fault;
+import io.slipway.definitions.translation.FieldPath;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.definitions.translation.LostFields;
 import io.slipway.definitions.translation.Member;
 import io.slipway.definitions.translation.Misspellings;
-import io.slipway.definitions.translation.StrayFields;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.runtime.text.EscapedText;
@@ -18,14 +18,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Turns a file into what is sent, or refuses it as invalid. Without {@code strict} it refuses only a
- * mistake that would drop a value or a volume, and short fields that can be neither applied nor ignored as {@link
- * StrayFields}. The cluster warns of the rest.
+ * Turns a file into what is sent, or refuses it as invalid. A short field is applied or refused, never ignored.
+ * Of the other mistakes, it refuses without {@code strict} only those that would drop a value or a volume. The cluster
+ * warns of the rest.
  */
 public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, boolean strict) {
     /** Asks a cluster, and warns the submitter. */
@@ -38,6 +40,11 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
         return withoutRelease(file, checked(file, kind, member -> Json.MISSING, false));
     }
 
+    /** For a question about a file, such as whether it fits. */
+    public Definition asking(Definition file) {
+        return file.as(checked(file, Kind.of(file.json()), member -> Json.MISSING, false));
+    }
+
     /** For {@code deploy}. It names all unknown fields with their lines. */
     public TranslatedDefinition releasing(Definition file) {
         TranslatedDefinition translated = checked(file, Kind.of(file.json()), running(), false);
@@ -47,38 +54,45 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
         return translated;
     }
 
-    /** The field {@code release}, after {@link #releasing}. A wrong one is ignored where it may be stray. */
-    public ReleaseField policy(Definition file, TranslatedDefinition translated) {
+    /** The field {@code release}, after {@link #releasing}. */
+    public static ReleaseField policy(Definition file, TranslatedDefinition translated) {
         try {
             return ReleaseField.of(translated.release());
         } catch (DeployException e) {
-            boolean refused = strict || StrayFields.of(translated, false).isEmpty();
-            Finding wrong = Finding.at(
-                    file.places().apply("/release"),
-                    Finding.Code.SHORT_FORM,
-                    "/release",
-                    "/release: " + e.getMessage() + (refused ? "" : " The field is ignored."));
-            if (refused) {
-                throw DeployException.invalid(wrong.placed()).with(List.of(wrong));
-            }
-            warnings.accept(wrong.warning());
-            return ReleaseField.of(Json.MISSING);
+            throw refusal(file, "/release", String.valueOf(e.getMessage()));
         }
     }
 
     /** For an update of what has this id. That of an app replaces only the fields that the file has. */
     public Definition updating(Definition file, Kind kind, String id) {
         boolean partial = kind == Kind.APP;
-        TranslatedDefinition translated =
-                checked(new Definition(file.json().with("id", id), file.places()), kind, running(), partial);
-        if (partial && !translated.origins().isEmpty()) {
-            // "image" would replace the container with its volumes, and "hosts" all labels.
-            String path = translated.origins().values().iterator().next().toString();
-            throw DeployException.invalid(file.places().apply(path) + ": " + EscapedText.line(path)
-                    + ": the short form is for whole definitions; use 'slipway deploy -f'.");
+        if (partial) {
+            refuseShortFields(file);
         }
-        Definition sent = withoutRelease(file, translated);
+        Definition sent = withoutRelease(
+                file, checked(new Definition(file.json().with("id", id), file.places()), kind, running(), partial));
         return new Definition(sent.json().with("id", file.json().get("id")), sent.places(), sent.names());
+    }
+
+    /** In an update of single fields, {@code image} would replace the container, and {@code hosts} all labels. */
+    private static void refuseShortFields(Definition file) {
+        Stream<FieldPath> written = Kind.APP.shape().fields().values().stream()
+                .filter(field -> field.use() == Field.Use.SHORT)
+                .map(field -> FieldPath.ROOT.below(field.name()))
+                .filter(path -> !path.in(file.json()).isMissing());
+        Optional<FieldPath> first = Stream.concat(
+                        written, TranslatedDefinition.of(file.json(), Kind.APP).origins().values().stream())
+                .findFirst();
+        if (first.isPresent()) {
+            throw refusal(
+                    file, first.get().toString(), "the short form is for whole definitions; use 'slipway deploy -f'.");
+        }
+    }
+
+    private static DeployException refusal(Definition file, String path, String text) {
+        Finding wrong = Finding.at(
+                file.places().apply(path), Finding.Code.SHORT_FORM, path, EscapedText.line(path) + ": " + text);
+        return DeployException.invalid(wrong.placed()).with(List.of(wrong));
     }
 
     /** Asks the cluster once for each member. */
@@ -88,12 +102,7 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
     }
 
     private TranslatedDefinition checked(Definition file, Kind kind, Function<Member, Json> running, boolean partial) {
-        TranslatedDefinition whole = TranslatedDefinition.of(file.json(), kind);
-        StrayFields.Verdict verdict = StrayFields.of(whole, partial)
-                .filter(fields -> !strict)
-                .map(fields -> fields.judge(running))
-                .orElse(new StrayFields.Verdict(whole, List.of(), List.of()));
-        TranslatedDefinition translated = verdict.definition();
+        TranslatedDefinition translated = TranslatedDefinition.of(file.json(), kind);
         Definition placed = file.as(translated);
         List<Fault> dropping = new ArrayList<>(Misspellings.dropping(translated, running, partial));
         LostFields.of(translated, running).stream()
@@ -101,7 +110,6 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
                         && dropping.stream().noneMatch(one -> one.path().equals(fault.path())))
                 .forEach(dropping::add);
         List<Fault> faults = new ArrayList<>(dropping);
-        faults.addAll(verdict.errors());
         if (strict || !translated.isTranslated()) {
             // Arguments and options can provide what is missing.
             translated.faults().stream()
@@ -123,28 +131,19 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
                                     "")))
                     .with(errors);
         }
-        List<Fault> doubts = new ArrayList<>(verdict.warnings());
         if (!strict) {
-            doubts.addAll(cluster.missingCertificates(translated));
-            translated.faults().stream()
-                    .filter(SubmissionCheck::meansShortField)
-                    .forEach(doubts::add);
+            Stream.concat(
+                            cluster.missingCertificates(translated).stream(),
+                            translated.faults().stream().filter(SubmissionCheck::meansShortField))
+                    .forEach(fault -> warnings.accept(placed.finding(fault).warning()));
         }
-        doubts.forEach(fault -> warnings.accept(placed.finding(fault).warning()));
         return translated;
     }
 
-    private Definition withoutRelease(Definition file, TranslatedDefinition translated) {
+    private static Definition withoutRelease(Definition file, TranslatedDefinition translated) {
         if (!translated.release().isMissing()) {
-            Finding unused = Finding.at(
-                    file.places().apply("/release"),
-                    Finding.Code.INEFFECTIVE,
-                    "/release",
-                    "/release is only used by 'slipway deploy'.");
-            if (strict) {
-                throw DeployException.invalid(unused.placed()).with(List.of(unused));
-            }
-            warnings.accept(unused.warning());
+            throw refusal(
+                    file, "/release", "this command makes no release; use 'slipway deploy -f', or remove the field.");
         }
         return file.as(translated);
     }

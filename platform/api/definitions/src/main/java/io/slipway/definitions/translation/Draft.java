@@ -97,12 +97,6 @@ final class Draft {
                         && path.from(fault.path()).isPresent());
     }
 
-    /** For a field that is not the short form. Earlier releases ignored it with a warning, which has to stay so. */
-    void ignore(FieldPath path, String text) {
-        faults.removeIf(fault -> fault.path().equals(path));
-        faults.add(new Fault(path, Fault.Type.INEFFECTIVE, text));
-    }
-
     void refuse(FieldPath path, String text) {
         if (!isFaulty(path)) {
             faults.add(new Fault(path, Fault.Type.UNTRANSLATABLE, text));

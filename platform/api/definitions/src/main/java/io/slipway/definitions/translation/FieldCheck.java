@@ -109,20 +109,22 @@ final class FieldCheck {
                         true));
                 return value;
             }
+            if (value.equals(Json.NULL)) {
+                return value;
+            }
             if (name.equals(TranslatedDefinition.RELEASE) && !value.isObject()) {
                 faults.add(new Fault(
                         path.below(name),
-                        Fault.Type.INEFFECTIVE,
-                        "is ignored; expected an object such as {strategy: canary}"));
+                        Fault.Type.UNTRANSLATABLE,
+                        "got " + shown(value, path) + ", expected an object such as {strategy: canary};"
+                                + " to keep a note, call it x-release"));
                 return value;
             }
             if (name.equals(TranslatedDefinition.RELEASE) && !path.equals(FieldPath.ROOT)) {
                 faults.add(new Fault(
                         path.below(name), Fault.Type.UNTRANSLATABLE, "a file has one release; move it to the top"));
             }
-            return value.equals(Json.NULL)
-                    ? value
-                    : value(value, field.shape(), path.below(name), field.use() == Field.Use.SHORT);
+            return value(value, field.shape(), path.below(name), field.use() == Field.Use.SHORT);
         });
         for (Field field : known.values()) {
             if (field.isRequired()

@@ -13,10 +13,9 @@ record ShortAccess(Draft draft, Member member) {
     /** The label of a port that each field stands for. */
     static final Map<String, String> LABELS = Map.of("login", "LOGIN", "allow", "BACKEND_NETWORK_ALLOWED_ACL");
 
-    /** Whether a definition in the long form has what this field stands for. */
-    static boolean isSet(String field, Json definition) {
-        return definition.get("labels").fields().keySet().stream()
-                .anyMatch(name -> name.matches("HAPROXY_[0-9]+_" + LABELS.get(field)));
+    private boolean hasLogin() {
+        return draft.get(at("labels")).fields().keySet().stream()
+                .anyMatch(name -> name.matches("HAPROXY_[0-9]+_LOGIN"));
     }
 
     /** Whether a definition in the long form has a port at a load balancer. */
@@ -68,7 +67,7 @@ record ShortAccess(Draft draft, Member member) {
                                 + port + "_MODE to http, or to tcp to leave it without a login");
             }
         }
-        if (!ports.isEmpty() && !isSet("login", draft.get(at()))) {
+        if (!ports.isEmpty() && !hasLogin()) {
             draft.refuse(at("login"), "is for HTTP, but edge serves only TCP ports of it; use 'allow'");
         }
         if (!draft.isFaulty(at("login"))) {

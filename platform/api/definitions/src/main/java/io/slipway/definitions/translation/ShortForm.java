@@ -91,34 +91,6 @@ record ShortForm(Draft draft, Member member) {
         LABELS.forEach((field, label) -> label(label, draft.take(at(field)), at(field)));
     }
 
-    /** Whether a definition in the long form has any value in the place that this short field stands for. */
-    static boolean isSet(String field, Json definition) {
-        Json labels = definition.get("labels");
-        Json container = definition.get("container");
-        return switch (field) {
-            case "image" ->
-                container.get("docker").isObject()
-                        || definition.at("run", "docker").isObject()
-                        || definition.at("run", "ucr").isObject();
-            case "port" ->
-                Stream.of(container, container.get("docker"))
-                        .flatMap(one -> one.get("portMappings").items().stream())
-                        .anyMatch(port -> port.get("containerPort").number(0) != 0);
-            case "volumes" ->
-                container.get("volumes").items().stream()
-                        .anyMatch(volume -> volume.get("named").isObject());
-            case "health" -> !definition.get("healthChecks").items().isEmpty();
-            case "hosts" ->
-                !labels.get("HAPROXY_0_VHOST").isMissing()
-                        && !(labels.get("HAPROXY_GROUP").isMissing()
-                                && labels.get("HAPROXY_0_GROUP").isMissing());
-            case "login", "allow" -> ShortAccess.isSet(field, definition);
-            case "backup" -> labels.fields().keySet().stream().anyMatch(name -> name.startsWith("SLIPWAY_BACKUP_"));
-            case "tls" -> !labels.get("HAPROXY_0_REDIRECT_TO_HTTPS").isMissing();
-            default -> labels.fields().keySet().stream().anyMatch(name -> name.equals(LABELS.get(field)));
-        };
-    }
-
     private FieldPath at(Object... steps) {
         return member.task().below(steps);
     }
@@ -155,10 +127,12 @@ record ShortForm(Draft draft, Member member) {
                     at("container", "docker", "network"));
         }
 
-        Json one = hasImage() ? draft.take(at("port")) : Json.MISSING;
-        if (draft.has(at("port"))) {
-            draft.ignore(at("port"), "a program without an image gets a free port in $PORT0; remove this field");
+        if (draft.has(at("port")) && !hasImage()) {
+            draft.refuse(
+                    at("port"),
+                    "a program without an image gets a free port in $PORT0; remove this field, or add an image");
         }
+        Json one = draft.take(at("port"));
         if (draft.get(at("ports")).isObject()) {
             ports(draft.take(at("ports")).fields(), at("ports"));
         } else if (!one.isMissing()) {

@@ -64,7 +64,7 @@ public record TranslatedDefinition(
         return faults.stream().noneMatch(Fault::preventsTranslation);
     }
 
-    /** Whether the file has short fields or units, which files for Marathon and Slipway 0.2.0 do not. */
+    /** Whether the file has short fields or units, which files for Marathon do not. */
     boolean isShort() {
         return !origins.isEmpty()
                 || !release.isMissing()

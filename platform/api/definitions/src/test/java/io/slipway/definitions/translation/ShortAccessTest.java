@@ -70,6 +70,5 @@ class ShortAccessTest {
         assertThat(translated.faults())
                 .filteredOn(Fault::preventsTranslation)
                 .anyMatch(fault -> fault.text().contains(error));
-        assertThat(StrayFields.of(translated, false)).as("a way to ignore it").isEmpty();
     }
 }

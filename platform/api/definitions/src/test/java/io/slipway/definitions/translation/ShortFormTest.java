@@ -100,11 +100,11 @@ class ShortFormTest {
     }
 
     @Test
-    void notesThatOnlyShareTheNameOfAShortFieldAreStillSent() {
-        TranslatedDefinition translated = read("cmd: serve, port: 8080, release: v1");
-
-        assertThat(translated.faults()).hasSize(2).allMatch(fault -> fault.type() == Fault.Type.INEFFECTIVE);
-        assertThat(translated.json()).isEqualTo(translated.written());
+    void aPortWithoutAnImageAndAReleaseThatIsNoObjectAreRefused() {
+        assertThat(read("cmd: serve, port: 8080, release: v1").faults())
+                .hasSize(2)
+                .allMatch(Fault::preventsTranslation);
+        assertThat(read("cmd: serve, port: null, release: null").faults()).isEmpty();
     }
 
     @Test

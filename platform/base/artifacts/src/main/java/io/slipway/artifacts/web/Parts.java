@@ -36,7 +36,7 @@ public final class Parts {
 
     private static final Set<Integer> BUSY = Set.of(429, 503);
 
-    /** Masters of an earlier version do not know the path, and refuse it. */
+    /** The masters do not have the file, or not for this task. It then comes from its own address. */
     private static final Set<Integer> ABSENT = Set.of(401, 403, 404, 405);
 
     private final HttpClient client;

@@ -1,6 +1,5 @@
 package io.slipway.replication.memory;
 
-import io.slipway.replication.FormatLevel;
 import io.slipway.replication.ListenerCalls;
 import io.slipway.replication.LogChannel;
 import io.slipway.replication.LogException;
@@ -35,7 +34,6 @@ public final class MemoryLog implements ReplicatedLog {
     private final ArrayDeque<Write> waiting = new ArrayDeque<>();
     private final ArrayDeque<Write> flushing = new ArrayDeque<>();
     private int maxAppendBytes = LogChannel.MAX_APPEND_BYTES;
-    private int formatLevel = FormatLevel.LATEST;
     private boolean started;
     private boolean ended;
     private long term = -1;
@@ -65,12 +63,6 @@ public final class MemoryLog implements ReplicatedLog {
     /** Sets a lower maximum size of appends, so that small decisions are split too. Call it before components join. */
     public MemoryLog limitAppends(int bytes) {
         maxAppendBytes = bytes;
-        return this;
-    }
-
-    /** Sets the level of a log whose upgrade is not finalized. Call it before components join. */
-    public MemoryLog atFormatLevel(int level) {
-        formatLevel = level;
         return this;
     }
 
@@ -313,11 +305,6 @@ public final class MemoryLog implements ReplicatedLog {
                 disk.install(name, new MemoryDisk.Snapshot(index, pendingSnapshot.state.get()));
                 pendingSnapshot = null;
             }
-        }
-
-        @Override
-        public int formatLevel() {
-            return formatLevel;
         }
 
         @Override

@@ -55,11 +55,10 @@ record Backup(String cluster, long index, Snapshot snapshot) {
                 Snapshot.of(states, new Position(0, 0, 0, 0)).withKey(key));
     }
 
-    /** Its states for a new log: with the newest key, if there is one and their format level allows it. */
+    /** Its states for a new log: with the newest key, if there is one. */
     Snapshot restored(LogCipher cipher) {
         List<String> keys = cipher.keys();
-        boolean encrypts = !keys.isEmpty() && StoredLevel.of(snapshot) >= KeyChange.LEVEL;
-        return snapshot.withKey(encrypts ? keys.get(keys.size() - 1) : StoredKeys.PLAIN);
+        return snapshot.withKey(keys.isEmpty() ? StoredKeys.PLAIN : keys.get(keys.size() - 1));
     }
 
     /** @param cipher empty to leave the states unencrypted */

@@ -3,6 +3,7 @@ package io.slipway.replication.raft;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +110,10 @@ final class Bootstrap implements Runnable {
         }
         if (!other.member().equals(member.id())) {
             return new Wait(who + " is '" + other.member() + "'; correct the list of members");
+        }
+        Optional<String> old = other.tooOld(member);
+        if (old.isPresent()) {
+            return new Wait(old.get());
         }
         return switch (other.stage()) {
             case BEGUN ->

@@ -4,6 +4,7 @@ import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.replication.LogListener;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.loop.Failures;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
@@ -32,7 +34,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Connects the components with Ratis: passes their appends to it, and committed entries back to them.
  *
- * <p>States: following; leading (from there back to following); closing; failed, for good.
+ * <p>States: following; leading (from there back to following); closing; failed, for good. A leader whose log needs a
+ * {@link LevelMigration} tells the components only after that.
  *
  * <p>Threads: components append on their loops. A separate thread ({@code log}) passes entries to Ratis, so that no
  * loop waits for Ratis' locks. Ratis' threads report commits.
@@ -61,12 +64,19 @@ final class CommitPipeline {
     private @Nullable RatisMember member;
     private volatile @Nullable StoredLevel level;
 
+    /** Starts the {@link LevelMigration} of a term; empty if the log needs none. */
+    private LongFunction<Optional<CompletableFuture<Void>>> migration = any -> Optional.empty();
+
     /** Null from when components get an earlier state until somebody finds that they have got the rest. */
     private volatile @Nullable CompletableFuture<Boolean> caughtUp;
 
     private volatile LogCipher cipher = LogCipher.NONE;
     private Position applied = Position.START;
     private long term = -1;
+
+    /** Whether components were told that they lead in {@link #term}. */
+    private boolean announced;
+
     private boolean delivering = true;
     private boolean empty = true;
     private boolean pumping;
@@ -111,9 +121,20 @@ final class CommitPipeline {
         return appendLevel(StoredLevel.encode(FormatLevel.LATEST));
     }
 
+    /** Appends a level, if this member still leads in that term. */
+    CompletableFuture<Void> raiseLevel(long inTerm, int to) {
+        return appendLevel(inTerm, StoredLevel.encode(to));
+    }
+
     private CompletableFuture<Void> appendLevel(byte[] record) {
         synchronized (lock) {
-            return Objects.requireNonNull(channels.get(StoredLevel.NAME)).append(term, List.of(record));
+            return appendLevel(term, record);
+        }
+    }
+
+    private CompletableFuture<Void> appendLevel(long inTerm, byte[] record) {
+        synchronized (lock) {
+            return Objects.requireNonNull(channels.get(StoredLevel.NAME)).append(inTerm, List.of(record));
         }
     }
 
@@ -176,9 +197,14 @@ final class CommitPipeline {
     }
 
     /** Sends appends to {@code created} from now on. */
-    void attach(RatisStateMachine machine, LogFolder opened, RatisMember created) {
+    void attach(
+            RatisStateMachine machine,
+            LogFolder opened,
+            RatisMember created,
+            LongFunction<Optional<CompletableFuture<Void>>> migrates) {
         synchronized (lock) {
             member = created;
+            migration = migrates;
             snapshots.begin(opened, machine, created);
         }
     }
@@ -308,10 +334,13 @@ final class CommitPipeline {
                 pump();
             }
         } catch (RuntimeException e) {
-            LogException cause = errors.of(e);
-            if (!awaited || !ready.completeExceptionally(cause)) {
-                fail(cause);
-            }
+            failOrRefuseStart(errors.of(e));
+        }
+    }
+
+    private void failOrRefuseStart(LogException cause) {
+        if (!awaited || !ready.completeExceptionally(cause)) {
+            fail(cause);
         }
     }
 
@@ -349,6 +378,9 @@ final class CommitPipeline {
             snapshots.committed(unit, applied);
         }
         byChannel.forEach(this::answer);
+        if (!announced && !closing) {
+            announce(); // that was the entry of the migration
+        }
     }
 
     /** Acknowledges the appends of one component, and releases what it appends in response. */
@@ -427,9 +459,23 @@ final class CommitPipeline {
                 var unused = raiseLevel();
             }
             LOG.info("became leader in term {} at entry {}", newTerm, applied.index());
-            ready.complete(null);
-            channels.values().forEach(channel -> channel.leading(newTerm));
+            migration
+                    .apply(newTerm)
+                    .ifPresentOrElse(running -> running.exceptionally(this::notMigrated), this::announce);
         }
+    }
+
+    private @Nullable Void notMigrated(Throwable failure) {
+        failOrRefuseStart(errors.of(Failures.cause(failure)));
+        return null;
+    }
+
+    /** Tells components that they lead. Call it under the lock. */
+    private void announce() {
+        long now = term;
+        announced = true;
+        ready.complete(null);
+        channels.values().forEach(channel -> channel.leading(now));
     }
 
     /**
@@ -452,6 +498,10 @@ final class CommitPipeline {
                 ended.complete(null);
                 return;
             }
+            if (!announced) {
+                return; // components have only what is committed
+            }
+            announced = false;
             delivering = false;
             channels.values().forEach(Channel::following);
         }

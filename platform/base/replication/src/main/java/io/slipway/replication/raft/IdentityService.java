@@ -16,7 +16,6 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -133,7 +132,6 @@ final class IdentityService implements GrpcServices.Customizer {
         return switch (failure.getStatus().getCode()) {
             case UNAVAILABLE -> unavailable(failure);
             case DEADLINE_EXCEEDED -> "no answer within " + timeoutMs + " ms";
-            case UNIMPLEMENTED -> "it runs a version without this call; upgrade it first";
             default -> "it answered " + failure.getStatus().getCode().name().toLowerCase(Locale.ROOT);
         };
     }
@@ -146,12 +144,6 @@ final class IdentityService implements GrpcServices.Customizer {
             }
         }
         return "nothing listens there with the same protocol";
-    }
-
-    /** Whether {@code failure} means that the member runs an earlier version without this call. */
-    static boolean isEarlierVersion(IOException failure) {
-        return failure.getCause() instanceof StatusRuntimeException status
-                && status.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
     }
 
     private static final class Bytes implements MethodDescriptor.Marshaller<MemberIdentity> {

@@ -1,6 +1,5 @@
 package io.slipway.replication.raft;
 
-import io.slipway.replication.FormatLevelException;
 import io.slipway.runtime.config.Problems;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,16 +20,11 @@ import java.util.Optional;
  */
 record KeyChange(
         RaftLogConfig config, CommitPipeline pipeline, List<RaftLogConfig.Member> members, MemberIdentity identity) {
-    /** The first format level with encrypted entries and snapshots. */
-    static final int LEVEL = 4;
 
     private static final int PADDED_BYTES = 1024 * 1024;
     private static final long CALL_TIMEOUT_MS = 5_000;
 
     void run() {
-        if (pipeline.formatLevel() < LEVEL) {
-            throw new FormatLevelException("encrypting the log", LEVEL, pipeline.formatLevel());
-        }
         List<String> own = identity.keys().available();
         Problems problems = new Problems();
         problems.check(

@@ -15,7 +15,6 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
@@ -74,7 +73,7 @@ final class LivenessService implements GrpcServices.Customizer {
 
         /**
          * Runs {@code ended} once, when the member's process or the connection to it has ended; immediately if there is
-         * no connection. Never runs it if the member has an earlier version without this call.
+         * no connection.
          */
         void stay(String asker, Runnable ended) {
             ClientCalls.asyncServerStreamingCall(
@@ -86,9 +85,7 @@ final class LivenessService implements GrpcServices.Customizer {
 
                         @Override
                         public void onError(Throwable failure) {
-                            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
-                                ended.run();
-                            }
+                            ended.run();
                         }
 
                         @Override

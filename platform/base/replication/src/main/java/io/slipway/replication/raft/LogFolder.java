@@ -290,14 +290,18 @@ final class LogFolder implements AutoCloseable {
     /** Notes a committed format level, so that earlier versions refuse the folder before they take part. */
     synchronized void markLevel(int committed) {
         level = committed;
-        String marked = text("format").strip();
         try {
-            if (!marked.equals(NEW) && Integer.parseInt(marked.substring(FORMAT.length())) < committed) {
+            if (!text("format").strip().equals(NEW) && markedLevel() < committed) {
                 writeFormat();
             }
         } catch (IOException e) {
             throw new LogErrors(folder).notWritten(e);
         }
+    }
+
+    /** The highest level that was ever committed here. Not for a fresh folder. */
+    synchronized int markedLevel() {
+        return Integer.parseInt(text("format").strip().substring(FORMAT.length()));
     }
 
     private void writeFormat() throws IOException {

@@ -10,13 +10,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The identity and state of a member, which members exchange before they take part. Format, big-endian: format (1 byte,
  * 1), cluster, member, folder, stage and founders (2 bytes + UTF-8 each), then the number of folders (4 bytes) and each
- * as member and folder, then the latest level (4 bytes), the build and the front door (2 bytes + UTF-8 each), which
- * 0.1.0 neither sends nor reads, and since 0.4.0 the key of all its files and its keys, separated by spaces (the same).
+ * as member and folder, then the latest level (4 bytes), and as 2 bytes + UTF-8 each the build, the front door, the key
+ * of all its files, and its keys separated by spaces. That of a member that is {@link #tooOld} ends earlier.
  *
  * @param cluster its cluster
  * @param member its id
@@ -78,6 +79,12 @@ record MemberIdentity(
 
     MemberIdentity with(String url, StoredKeys.Report stored) {
         return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, url, stored);
+    }
+
+    /** Why it cannot be a member, with the step that changes that. */
+    Optional<String> tooOld(RaftLogConfig.Member at) {
+        return build.tooOld("master '" + at.id() + "' at " + at.address())
+                .map(why -> why + ": upgrade it to " + Build.OLDEST_SUPPORTED + " first");
     }
 
     byte[] encode() {

@@ -24,6 +24,8 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists the members and changes them at run time. A change is one log entry, written by the leader. Changes run one
@@ -32,6 +34,7 @@ import org.apache.ratis.server.DivisionInfo;
  * <p>Thread-safe; changes run on their own thread, for at most two minutes each.
  */
 final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     private static final long CHANGE_TIMEOUT_MS = 120_000;
 
     private static final long INTRODUCTION_TIMEOUT_MS = 5_000;
@@ -282,6 +285,28 @@ final class Membership {
         });
     }
 
+    /** @throws LogException if another member answers that it runs a version that is too old */
+    void refuseOld() {
+        List<CompletableFuture<Optional<String>>> answers = peers().stream()
+                .map(this::member)
+                .filter(member -> !member.id().equals(own.id()))
+                .map(member -> CompletableFuture.supplyAsync(() -> tooOld(member), Blocking.THREADS))
+                .toList();
+        List<String> old = answers.stream().flatMap(one -> one.join().stream()).toList();
+        if (!old.isEmpty()) {
+            throw new LogException(String.join("; ", old) + ". The log keeps its format level", null);
+        }
+    }
+
+    private Optional<String> tooOld(RaftLogConfig.Member member) {
+        try (IdentityService.Client line = new IdentityService.Client(member, config.tls())) {
+            return line.who(identity.get(), INTRODUCTION_TIMEOUT_MS).tooOld(member);
+        } catch (IOException e) {
+            LOG.info("master '{}' at {} does not tell its version: {}", member.id(), member.address(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
     CompletableFuture<Void> encrypt() {
         return change("encrypt the log", members -> {
             new KeyChange(config, pipeline, members, identity.get()).run();
@@ -323,9 +348,6 @@ final class Membership {
         try (IdentityService.Client line = new IdentityService.Client(added, config.tls())) {
             found = ask.of(line, identity.get(), INTRODUCTION_TIMEOUT_MS);
         } catch (IOException e) {
-            if (IdentityService.isEarlierVersion(e)) {
-                return;
-            }
             throw new LogException(
                     "cannot " + what + ": " + added.address() + " does not answer: " + e.getMessage()
                             + ". Nothing was changed. Check that it runs, that the other"
@@ -339,6 +361,9 @@ final class Membership {
                             + " or the configuration of that member",
                     null);
         }
+        found.tooOld(added).ifPresent(why -> {
+            throw new LogException("cannot " + what + ": " + why + ". Nothing was changed", null);
+        });
         if (found.latestLevel() < pipeline.formatLevel()) {
             throw new LogException(
                     who + "runs a version that reads up to format level " + found.latestLevel()

@@ -55,6 +55,7 @@ public final class RaftLog implements ReplicatedLog {
     private @Nullable RatisMember member;
     private @Nullable Membership membership;
     private @Nullable Bootstrap bootstrap;
+    private volatile Optional<LevelMigration> migration = Optional.empty();
     private volatile String door = "";
     private boolean started;
     private boolean closed;
@@ -102,12 +103,15 @@ public final class RaftLog implements ReplicatedLog {
 
     /**
      * Stores a {@link FormatLevel} in this log: the latest if the log is new. An existing or restored log keeps its
-     * level. Call it before {@link #start}, on all members.
+     * level, unless that is below {@code lowest}: then the first leader raises it before its components lead, or the
+     * log fails. Call it before {@link #start}, on all members.
      *
      * @param loop on which {@link #raiseFormatLevel} completes
+     * @param backups the folder for the backup from before that, which is encrypted like the log
      */
-    public void keepFormatLevel(EventLoop loop) {
+    public void keepFormatLevel(EventLoop loop, int lowest, Path backups) {
         pipeline.keepLevel(new StoredLevel(loop));
+        migration = Optional.of(new LevelMigration(config, lowest, backups));
     }
 
     /** Tells other members, when they ask, where this one serves clients. */
@@ -163,8 +167,7 @@ public final class RaftLog implements ReplicatedLog {
      * Encrypts the log with the newest key of this member, while it is in use. Needs {@link #keepFormatLevel}.
      *
      * @return completes when the members were told to drop their earlier files; {@link #encryption} shows when they
-     *     have. Fails as {@link #raiseFormatLevel}, also if a member lacks the key, and with {@link
-     *     io.slipway.replication.FormatLevelException} before level 4
+     *     have. Fails as {@link #raiseFormatLevel}, also if a member lacks the key
      */
     public CompletableFuture<Void> encrypt() {
         return membership().encrypt();
@@ -233,11 +236,14 @@ public final class RaftLog implements ReplicatedLog {
             member = created;
             Membership known = new Membership(config, created, pipeline, admin, () -> identity(opened));
             membership = known;
-            pipeline.attach(machine, opened, created);
+            pipeline.attach(machine, opened, created, term -> migrate(term, known));
             created.start();
             if (begins) {
                 membershipWatcher.found(
                         known.list().stream().map(MemberStatus::member).toList());
+            }
+            if (!opened.isFresh() && needsMigration(opened.markedLevel()).isPresent()) {
+                admin.execute(() -> stopAmongOld(known));
             }
             if (!begins && !config.joining()) {
                 Bootstrap asking = new Bootstrap(config, identity(opened), verdict -> decided(opened, verdict));
@@ -257,6 +263,24 @@ public final class RaftLog implements ReplicatedLog {
             throw errors.of(e.getCause() == null ? e : e.getCause());
         } catch (IOException | RuntimeException e) {
             throw errors.of(e);
+        }
+    }
+
+    private Optional<LevelMigration> needsMigration(int level) {
+        return migration.filter(one -> level < one.level());
+    }
+
+    private Optional<CompletableFuture<Void>> migrate(long term, Membership known) {
+        return needsMigration(pipeline.formatLevel())
+                .map(one -> CompletableFuture.runAsync(() -> one.run(term, pipeline, known), admin));
+    }
+
+    /** Members that are too old can only share a log that was not raised yet. This one must not follow them either. */
+    private void stopAmongOld(Membership known) {
+        try {
+            known.refuseOld();
+        } catch (LogException e) {
+            pipeline.fail(e);
         }
     }
 
@@ -405,7 +429,7 @@ public final class RaftLog implements ReplicatedLog {
      * Creates a log from a backup in an empty folder, and does not start it. The cluster can have another name than in
      * the backup. Restore one member only, start it alone, and add the others to it.
      *
-     * @param config the only founder; the new log is encrypted with its newest key, from format level 4 on
+     * @param config the only founder; the new log is encrypted with its newest key, if it has one
      * @return the index of the last entry in the backup
      * @throws LogException if the file is damaged or no backup, or the folder is not empty; nothing is changed then
      * @throws io.slipway.runtime.config.ConfigException if {@code config} has more than one member

@@ -74,11 +74,6 @@ final class StoredLevel implements LogListener {
         return loop;
     }
 
-    @Override
-    public int firstLevel() {
-        return FormatLevel.FIRST + 1;
-    }
-
     /** The level only rises, so a later value than at the time of this call is valid too. */
     @Override
     public Supplier<byte[]> snapshot() {

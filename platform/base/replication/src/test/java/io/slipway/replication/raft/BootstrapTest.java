@@ -3,6 +3,7 @@ package io.slipway.replication.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.replication.raft.MemberIdentity.Stage;
+import io.slipway.runtime.version.Build;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,6 +87,23 @@ class BootstrapTest {
         waits(
                 heard(new MemberIdentity("prod", "1", "a", Stage.FOUNDING, "1@host-1:7071", Map.of())),
                 "has other founders, 1@host-1:7071, than this member, 1@host-1:7071,2@host-2:7071,3@host-3:7071");
+    }
+
+    @Test
+    void waitsForAFounderThatIsTooOld() {
+        waits(
+                heard(new MemberIdentity(
+                        "prod",
+                        "1",
+                        "a",
+                        Stage.FOUNDING,
+                        LIST,
+                        Map.of(),
+                        3,
+                        Build.parse("0.3.0"),
+                        "",
+                        StoredKeys.Report.NONE)),
+                "master '1' at host-1:7071 runs Slipway 0.3.0");
     }
 
     private static void waits(Bootstrap.Response first, String why) {

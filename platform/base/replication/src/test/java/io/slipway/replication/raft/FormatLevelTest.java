@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The format level of real logs, and what components may write at it. */
+/** The format level of real logs, and what components may write at it. Those here can decide at any level. */
 class FormatLevelTest {
     @TempDir
     private Path temp;
@@ -117,7 +117,7 @@ class FormatLevelTest {
 
     private RaftLog log(String name) {
         RaftLog log = new RaftLog(RaftLogConfig.single(temp.resolve(name)));
-        log.keepFormatLevel(loop);
+        log.keepFormatLevel(loop, FormatLevel.FIRST, temp.resolve("backups"));
         return log;
     }
 
@@ -159,7 +159,7 @@ class FormatLevelTest {
     }
 
     @Test
-    void upgradedLogAndItsBackupsStayReadableWithoutLevels() throws IOException {
+    void upgradedLogAndItsBackupsKeepTheirLevelAndLackLaterComponents() throws IOException {
         writeWithoutLevels("old");
         try (RaftLog log = log("old")) {
             Writer house = new Writer(log, "house", new Counter());
@@ -170,9 +170,8 @@ class FormatLevelTest {
             log.takeSnapshot().join();
             restore(log, "restored");
         }
-        assertThat(writeWithoutLevels("old")).isEqualTo(3);
+        assertLevel("old", FormatLevel.FIRST);
         assertLevel("restored", FormatLevel.FIRST);
-        assertThat(writeWithoutLevels("restored")).isEqualTo(4);
     }
 
     @Test
@@ -216,7 +215,7 @@ class FormatLevelTest {
             laterVersion.write(WHITE);
         }
         try (RaftLog log = new RaftLog(config)) {
-            log.keepFormatLevel(loop);
+            log.keepFormatLevel(loop, FormatLevel.FIRST, temp.resolve("backups"));
             Writer house = new Writer(log, "house", new Counter());
             log.start();
             assertThatThrownBy(house::write).hasMessageContaining("the log has format level 99");

@@ -2,6 +2,7 @@ package io.slipway.replication.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.Blocking;
@@ -39,6 +40,7 @@ final class RaftCluster implements AutoCloseable {
     private final List<String> handedOver = new CopyOnWriteArrayList<>();
     private final Object never = new Object();
     private UnaryOperator<RaftLogConfig> change = UnaryOperator.identity();
+    private boolean keepsLevels;
 
     private record Link(String from, String to) {}
 
@@ -91,6 +93,15 @@ final class RaftCluster implements AutoCloseable {
         change = how;
     }
 
+    /** Members that are started from now on store a format level, and raise a log without one. */
+    void keepLevels() {
+        keepsLevels = true;
+    }
+
+    Path backups(String id) {
+        return temp.resolve("backups-" + id);
+    }
+
     /**
      * Starts all, and waits until each has an entry in its log. A member without one may have lost its disk, and its
      * vote does not count: were the leader killed before, nobody could follow it.
@@ -117,6 +128,9 @@ final class RaftCluster implements AutoCloseable {
         String id = config.self();
         ThreadEventLoop loop = new ThreadEventLoop("a" + id, Clock.system(), ThreadEventLoop.DEFAULT_MAILBOX);
         RaftLog log = new RaftLog(change.apply(config));
+        if (keepsLevels) {
+            log.keepFormatLevel(loop, FormatLevel.OLDEST, backups(id));
+        }
         Running started = new Running(log, new ListComponent("a", loop, log), loop, new CopyOnWriteArrayList<>());
         log.onMembersChange(changed -> started.changes().add(ids(changed.before()) + " to " + ids(changed.after())));
         running.put(id, started);

@@ -49,7 +49,7 @@ public final class AppRemove extends ChangeCommand {
         String known = found.map(Deployed::id).orElse(Apps.absolute(id));
         if (wipe) {
             guard().wiping(known, List.of(known));
-            consent.requireToDelete(context(), known + " with its data");
+            consent.require(context(), () -> "Delete " + known + " with its data?", "nothing was deleted");
         }
         report(
                 found.map(one -> one.remove(force, wipe)).orElseGet(() -> removeUndefined(known)),

@@ -19,7 +19,7 @@ interface Deployed extends Workload {
     /** As it can be deployed again. */
     Json definition();
 
-    /** With the counts and deployments that an app has; empty if the cluster is too old to describe a pod so. */
+    /** With the counts and deployments that an app has; empty for a pod that has been removed meanwhile. */
     Optional<App> asApp();
 
     int instances();

@@ -148,13 +148,7 @@ public final class OutputView {
         try {
             return client.logs().search(search);
         } catch (ClientException e) {
-            throw switch (e.status()) {
-                case 400 -> CommandException.usage("--" + e.getMessage());
-                case 404 ->
-                    new CommandException("this cluster's release cannot search output; upgrade it,"
-                            + " or leave out --since, --until and --grep.");
-                default -> e;
-            };
+            throw e.status() == 400 ? CommandException.usage("--" + e.getMessage()) : e;
         }
     }
 

@@ -26,7 +26,7 @@ public record ScaleForecast(Context context, SlipwayClient client) {
                         .forEach(this::warn);
             }
         } catch (ClientException e) {
-            if (e.status() / 100 != 4) { // else the cluster is too old, or refuses the change itself
+            if (e.status() / 100 != 4) { // else the cluster refuses the change itself
                 context.terminal().note("slipway: warning: cannot tell whether it fits: " + e.getMessage());
             }
         }

@@ -34,7 +34,7 @@ public final class States {
         return new State(service.status() + (detail.isEmpty() ? "" : ": " + detail), level);
     }
 
-    /** @param named null for another team's, and if the cluster is too old to name states */
+    /** @param named null for another team's, and for one that is too new for the list */
     public static State of(Overview.@Nullable Service named, Pod pod, @Nullable QueueEntry waiting) {
         return named != null ? of(named) : guessed(waiting, false, pod.instances(), pod.running() >= pod.wanted());
     }
@@ -88,8 +88,11 @@ public final class States {
                     .filter(one -> one.critical() && one.kind().equals("app-failing"))
                     .collect(Collectors.toMap(
                             ProblemReport.Item::subject, one -> EscapedText.line(one.cause()), (first, next) -> first));
-        } catch (ClientException notListed) { // masters of 0.1.0, or one that has just begun to lead
-            return Map.of();
+        } catch (ClientException e) {
+            if (e.status() != 503) {
+                throw e;
+            }
+            return Map.of(); // the master has just begun to lead
         }
     }
 

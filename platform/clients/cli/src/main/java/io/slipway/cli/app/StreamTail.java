@@ -1,6 +1,5 @@
 package io.slipway.cli.app;
 
-import io.slipway.client.ClientException;
 import io.slipway.client.Logs;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The end of one stream of a task, and what follows. The lines come from the file itself, without times, if they are
- * too many for one answer or the cluster is too old to know times. Not thread-safe.
+ * too many for one answer. Not thread-safe.
  */
 final class StreamTail {
     private final SlipwayClient client;
@@ -52,24 +51,12 @@ final class StreamTail {
     }
 
     private Logs.@Nullable Page timed(int count) {
-        try {
-            // One more, because the last may be unfinished.
-            Logs.Page found =
-                    client.logs().search(search.with("limit", String.valueOf(Math.min(Logs.LINES_MAX, count + 1))));
-            boolean cut = found.more()
-                    && (found.lines().size() < count || found.lines().stream().anyMatch(Logs.Line::continued));
-            return cut
-                            || found.unsearched().stream()
-                                    .anyMatch(gap -> gap.cause().equals("old-agent"))
-                    ? null
-                    : found;
-        } catch (ClientException e) {
-            if (e.status() == 404
-                    || e.status() == 403) { // masters refuse paths that they do not know to all but admins
-                return null;
-            }
-            throw e;
-        }
+        // One more, because the last may be unfinished.
+        Logs.Page found =
+                client.logs().search(search.with("limit", String.valueOf(Math.min(Logs.LINES_MAX, count + 1))));
+        boolean cut = found.more()
+                && (found.lines().size() < count || found.lines().stream().anyMatch(Logs.Line::continued));
+        return cut ? null : found;
     }
 
     /** Without a call of {@link #last} before, it starts at the beginning. */

@@ -7,7 +7,6 @@ import io.slipway.client.Folders;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.comparison.BuildInfo;
 import io.slipway.definitions.translation.Member;
-import io.slipway.deploy.apply.FolderList;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +52,7 @@ public final class FolderCommand {
 
         @Override
         protected void run() {
-            List<Folders.Folder> all = new FolderList(client()).at("/", true);
+            List<Folders.Folder> all = client().folders().list("/", true);
             if (json()) {
                 terminal()
                         .json(Json.array(all.stream().map(Folders.Folder::json).toList()));
@@ -95,7 +94,7 @@ public final class FolderCommand {
 
         @Override
         protected void run() {
-            List<Folders.Folder> all = new FolderList(client()).at(Member.resolved("/", path), true);
+            List<Folders.Folder> all = client().folders().list(Member.resolved("/", path), true);
             if (json()) {
                 terminal()
                         .json(Json.array(all.stream().map(Folders.Folder::json).toList()));

@@ -2,7 +2,6 @@ package io.slipway.cli.command;
 
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Backups;
-import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Pause;
@@ -85,16 +84,9 @@ public record BackupReport(Terminal terminal, boolean json) {
                 .filter(why -> !why.isEmpty());
     }
 
-    /** Returns the volumes if the schedule covers them, which that of an earlier release does not. */
+    /** Returns the volumes if the schedule covers them. */
     public static Optional<Backups.Data> covered(Backups backups) {
-        try {
-            return Optional.of(backups.data("/")).filter(Backups.Data::volumesOn);
-        } catch (ClientException e) {
-            if (e.status() == 403 || e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return Optional.of(backups.data("/")).filter(Backups.Data::volumesOn);
     }
 
     /** Shows a status of the API, with the volumes that the schedule covers. */

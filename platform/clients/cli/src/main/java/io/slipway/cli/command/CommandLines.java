@@ -1,6 +1,7 @@
 package io.slipway.cli.command;
 
 import io.slipway.cli.terminal.Terminal;
+import io.slipway.runtime.version.Build;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +42,18 @@ public final class CommandLines {
     public static void configure(
             CommandLine line, Terminal terminal, String program, CommandLine.IExecutionExceptionHandler errors) {
         joinFooters(line);
+        provideVersion(line);
         line.setOut(terminal.out());
         line.setErr(terminal.err());
         line.setUsageHelpWidth(Math.min(WIDTH_MAX, terminal.width()));
         line.setParameterExceptionHandler(new UsageErrors(program));
         line.setExecutionExceptionHandler(errors);
+    }
+
+    private static void provideVersion(CommandLine line) {
+        line.getCommandSpec()
+                .versionProvider(() -> new String[] {"slipway " + Build.own().text()});
+        line.getSubcommands().values().forEach(CommandLines::provideVersion);
     }
 
     /** Joins the sentences of footers, so that they wrap at the width of the terminal. Examples stay as they are. */

@@ -10,10 +10,7 @@ public final class Finalization {
 
     /** Finalizes the upgrade and prints the result. */
     public static void run(Masters masters, Terminal terminal, boolean json) {
-        LogFormat before = masters.format()
-                .orElseThrow(
-                        () -> new CommandException("cannot finalize: the leader runs 0.1.0, which has no format levels."
-                                + " Upgrade all nodes first."));
+        LogFormat before = masters.logFormat();
         LogFormat after = masters.finalizeUpgrade();
         if (json) {
             terminal.json(after.json());

@@ -27,8 +27,8 @@ public final class FinishLimit {
     }
 
     /**
-     * Takes at most half of the time that a command may wait, unless the user has set the limit. Scripts that are
-     * older than this option then still find the node drained.
+     * Takes at most half of the time that a command may wait, unless the user has set the limit. The other half
+     * is left for moving the tasks.
      */
     public void fitInto(Duration wait, CommandLine.ParseResult options) {
         if (!options.hasMatchedOption("--finish-limit")) {

@@ -8,6 +8,7 @@ import io.slipway.deploy.Deployer;
 import io.slipway.deploy.Event;
 import io.slipway.deploy.watch.ClusterWarnings;
 import io.slipway.deploy.watch.DataGuard;
+import io.slipway.http.HttpTransport;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(mixinStandardHelpOptions = true, sortOptions = false, usageHelpAutoWidth = true)
 public abstract class ApiCommand implements Callable<Integer> {
     private Context context;
+    private @Nullable HttpTransport transport;
     private @Nullable SlipwayClient client;
 
     @Option(
@@ -116,14 +118,18 @@ public abstract class ApiCommand implements Callable<Integer> {
         return url == null ? context.defaultUrl() : url;
     }
 
+    private HttpTransport transport() {
+        if (transport == null) {
+            transport = context.transport(url());
+        }
+        return transport;
+    }
+
     /** The client for the cluster. */
     protected final SlipwayClient client() {
         if (client == null) {
             client = new SlipwayClient(
-                    context.transport(url()),
-                    SlipwayClient.DEFAULT_TIMEOUT,
-                    new ClusterWarnings(context),
-                    context.pause()::pause);
+                    transport(), SlipwayClient.DEFAULT_TIMEOUT, new ClusterWarnings(context), context.pause()::pause);
         }
         return client;
     }
@@ -149,7 +155,7 @@ public abstract class ApiCommand implements Callable<Integer> {
 
     /** The library for deployments. It only waits for the masters of a cluster that was configured. */
     protected final Deployer deployer(Caller caller) {
-        return new Deployer(context.transport(url()), url(), caller, isClusterConfigured());
+        return new Deployer(transport(), url(), caller, isClusterConfigured());
     }
 
     /** The same for a command that ends with the result of one release, and prints it as JSON if that is asked for. */

@@ -30,10 +30,6 @@ public final class Confirmation {
         this.typed = typed;
     }
 
-    boolean isPossible() {
-        return typed;
-    }
-
     /** Asks the question. Everything except yes counts as no. */
     public Answer ask(String question) {
         if (!typed) {

@@ -29,25 +29,4 @@ public final class Consent {
             throw new CommandException(otherwise + ".");
         }
     }
-
-    /**
-     * The same for commands that did not ask in 0.1.0. Scripts that rely on that get a warning, and go on.
-     *
-     * @param what such as {@code /shop/db with its data}
-     */
-    public void requireToDelete(Context context, String what) {
-        Confirmation.Answer answer =
-                yes ? Confirmation.Answer.YES : new Confirmation(context).ask("Delete " + what + "?");
-        if (answer == Confirmation.Answer.NO) {
-            throw new CommandException("nothing was deleted.");
-        }
-        if (answer == Confirmation.Answer.NOBODY_THERE) {
-            context.terminal().note("slipway: warning: deleting " + what + " without confirmation; add --yes.");
-        }
-    }
-
-    /** Whether there is neither {@code --yes} nor a terminal, as in a script that was written for 0.1.0. */
-    public boolean isUnattended(Context context) {
-        return !yes && !new Confirmation(context).isPossible();
-    }
 }

@@ -135,7 +135,7 @@ public record Context(
     }
 
     /**
-     * Connects to a cluster.
+     * Connects to a cluster. Its first request throws {@link CommandException} if the masters are too old.
      *
      * @param urls the URL of a master, or several with commas in between
      * @throws CommandException if one is not an HTTP URL
@@ -151,6 +151,10 @@ public record Context(
      * @throws CommandException if a URL is not valid, or the text contains no certificate
      */
     public HttpTransport transport(String urls, Optional<String> authority) {
+        return new VersionCheck(anyMaster(urls, authority), urls);
+    }
+
+    private HttpTransport anyMaster(String urls, Optional<String> authority) {
         Optional<SSLContext> tls = authority.map(pem -> CaCertificates.context(pem));
         Optional<SavedClusters.Cluster> saved = savedAs(urls);
         List<HttpTransport> doors = masters(urls).stream()
@@ -169,8 +173,8 @@ public record Context(
 
     /** The first of {@link #masters} that answers, for a browser or another program. */
     public URI answering(String urls) {
-        return ApiCommand.uri(
-                masters(urls).get(transport(urls) instanceof FailoverTransport several ? several.preferred() : 0));
+        return ApiCommand.uri(masters(urls)
+                .get(anyMaster(urls, Optional.empty()) instanceof FailoverTransport several ? several.preferred() : 0));
     }
 
     private Optional<SavedClusters.Cluster> savedAs(String urls) {

@@ -3,7 +3,6 @@ package io.slipway.cli.demo;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
-import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.codes.WaitCode;
 
 /** Why a build waits. The pool is asked, because the controller only knows that it has no agent. */
@@ -26,7 +25,7 @@ final class BuildWait {
                 .findFirst()
                 .orElse(Json.MISSING);
         String reason = waiting.get("reason").text("");
-        return waiting.get("code").text(FixedWording.buildWait(reason).text()).equals(WaitCode.NO_OFFERS.text())
+        return waiting.get("code").text("").equals(WaitCode.NO_OFFERS.text())
                 ? reason + "; 'slipway app list' shows what uses them, 'slipway app scale APP 0' stops an app"
                 : reason;
     }

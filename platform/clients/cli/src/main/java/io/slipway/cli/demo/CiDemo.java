@@ -1,6 +1,7 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
@@ -158,12 +159,11 @@ final class CiDemo {
     /**
      * Removes what {@link #run} created, and stops the cluster if the demo started it and no other apps run there.
      *
-     * @param yes whether to skip the confirmation
      * @return whether there was anything to clean up
      */
-    boolean stop(boolean yes) {
+    boolean stop(Consent consent) {
         boolean answers = client.answers();
-        boolean any = answers && resources().remove(yes);
+        boolean any = answers && resources().remove(consent);
         any |= Files.exists(folder);
         try {
             FileTree.delete(folder);

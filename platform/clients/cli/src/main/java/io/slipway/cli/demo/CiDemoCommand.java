@@ -2,6 +2,7 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
@@ -55,8 +56,8 @@ public final class CiDemoCommand extends ApiCommand {
                     + " Lists everything and asks first.")
     private boolean stop;
 
-    @Option(names = "--yes", description = "With --stop: do not ask for confirmation.")
-    private boolean yes;
+    @Mixin
+    private Consent consent = new Consent();
 
     @Mixin
     private final StartOptions start = new StartOptions();
@@ -75,7 +76,7 @@ public final class CiDemoCommand extends ApiCommand {
         LocalCluster local = new LocalCluster(context(), client(), uri(url()), ClusterProcess.in(folder), limit);
         CiDemo demo = new CiDemo(context(), client(), local, files(folder, uri(url())), limit);
         if (stop) {
-            boolean any = demo.stop(yes);
+            boolean any = demo.stop(consent);
             if (json()) {
                 terminal().json(Json.object().with("stopped", any));
             } else {

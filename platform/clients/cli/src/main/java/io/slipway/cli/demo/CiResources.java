@@ -1,6 +1,7 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -213,33 +214,34 @@ final class CiResources {
      * Removes everything that the demo created, including data, and waits until it has stopped. In an existing
      * controller only the jobs are deleted.
      *
-     * @param yes whether to skip the confirmation
      * @return whether there was anything to remove
      */
-    boolean remove(boolean yes) {
+    boolean remove(Consent consent) {
         CleanUp cleanUp = new CleanUp(context, client, DemoLabel.CI, PACKAGES, limit);
         List<DemoResource> resources = cleanUp.resources(this::contents);
         boolean own = resources.stream().anyMatch(resource -> CONTROLLERS.contains(resource.name()));
         List<String> jobs = own ? List.of() : jobs(true);
-        if (!resources.isEmpty() || !jobs.isEmpty()) {
-            List<String> more = jobs.isEmpty()
-                    ? List.of()
-                    : List.of("the jobs " + String.join(", ", jobs) + " of /" + JobServer.SERVICE
-                            + "; the controller itself stays");
-            boolean agreed = cleanUp.confirm(resources, more, yes);
-            jobs.forEach(job -> JobServer.of(context, client).remove(job));
-            cleanUp.remove(resources, agreed);
-            removeEmptyGroup();
-        }
         boolean left = client.apps().find("/" + JobServer.SERVICE).isEmpty()
                 && readNote().stream().anyMatch(CONTROLLERS::contains);
-        if (own || left) {
-            client.secrets()
-                    .list(JobServer.SERVICE)
-                    .forEach(name -> client.secrets().remove(JobServer.SERVICE + "/" + name, true));
+        List<String> secrets = own || left ? client.secrets().list(JobServer.SERVICE) : List.of();
+        List<String> more = new ArrayList<>();
+        if (!jobs.isEmpty()) {
+            more.add("the jobs " + String.join(", ", jobs) + " of /" + JobServer.SERVICE
+                    + "; the controller itself stays");
+        }
+        if (!secrets.isEmpty()) {
+            more.add("the secrets below " + JobServer.SERVICE + ": " + String.join(", ", secrets));
+        }
+        boolean any = !resources.isEmpty() || !more.isEmpty();
+        if (any) {
+            cleanUp.confirm(resources, more, consent);
+            jobs.forEach(job -> JobServer.of(context, client).remove(job));
+            cleanUp.remove(resources);
+            removeEmptyGroup();
+            secrets.forEach(name -> client.secrets().remove(JobServer.SERVICE + "/" + name, true));
         }
         cleanUp.listRemaining();
-        return !resources.isEmpty() || !jobs.isEmpty();
+        return any;
     }
 
     private void removeEmptyGroup() {

@@ -1,7 +1,6 @@
 package io.slipway.cli.demo;
 
-import io.slipway.cli.command.CommandException;
-import io.slipway.cli.connection.Confirmation;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -59,92 +58,60 @@ final class CleanUp {
                 .toList();
     }
 
-    /** Lists packages without a label that a demo of an earlier version may have created. */
+    /** Names the packages that a demo uses, but has not installed. */
     void listRemaining() {
         List<String> ids = client.apps().withLabels(DemoLabel.LABEL + "==" + label.value()).stream()
                 .map(app -> app.labels().getOrDefault(GROUP, app.id()))
                 .toList();
-        List<InstalledPackage> stays = client.packages().list().stream()
+        List<String> stay = client.packages().list().stream()
                 .filter(one -> packages.contains(one.name()) && !ids.contains(one.appId()))
-                .sorted(Comparator.comparing(one -> -packages.indexOf(one.name())))
+                .map(InstalledPackage::appId)
                 .toList();
-        if (stays.isEmpty()) {
-            return;
+        if (!stay.isEmpty()) {
+            context.terminal()
+                    .note("These packages stay with all their data, because the demo did not install them: "
+                            + String.join(", ", stay));
         }
-        context.terminal()
-                .note("These packages are kept, because they do not have the label of a demo. If 'slipway demo' of"
-                        + " an earlier version created them, you can delete them with their data:");
-        stays.forEach(one -> context.terminal()
-                .note("  slipway package uninstall " + one.name() + " --app-id " + one.appId() + " --wipe"));
-        context.terminal().note("Data that the demo stored in them is kept, too.");
     }
 
     /**
-     * Lists what will be removed and asks for confirmation. Without a terminal, data of others in the demo's services
-     * is only removed if {@code yes} is set.
+     * Lists what will be removed, and returns if the user agrees.
      *
      * @param more further things that will be removed, for the list
-     * @return whether the user has agreed; if nobody was asked, only the demo's own data may be deleted
-     * @throws CommandException if the user declines
      */
-    boolean confirm(List<DemoResource> resources, List<String> more, boolean yes) {
+    void confirm(List<DemoResource> resources, List<String> more, Consent consent) {
         context.terminal().note("This removes what the demo created:");
         resources.forEach(resource -> context.terminal().note("  " + resource.describe()));
         more.forEach(line -> context.terminal().note("  " + line));
-        if (yes) {
-            return true;
-        }
-        boolean otherData = resources.stream()
-                .anyMatch(resource -> resource.contents().mayHaveOtherData() && !resource.isStarting());
-        Confirmation.Answer answer = new Confirmation(context).ask("Remove everything?");
-        if (answer == Confirmation.Answer.NO) {
-            throw CommandException.usage("nothing was removed.");
-        }
-        if (answer == Confirmation.Answer.NOBODY_THERE && otherData) {
-            throw CommandException.usage(
-                    "nothing was removed, because there may be data that the demo did not create. Use --yes to remove"
-                            + " that, too.");
-        }
-        return answer == Confirmation.Answer.YES;
+        consent.require(context, () -> "Remove everything?", "nothing was removed");
     }
 
-    /**
-     * Deletes the apps and their data, and returns when their tasks have stopped: the agents free the disks only then.
-     *
-     * @param agreed the result of {@link #confirm}
-     */
-    void remove(List<DemoResource> resources, boolean agreed) {
-        List<String> wiped = new ArrayList<>();
+    /** Deletes the apps and their data, and returns when their tasks have stopped: agents free the disks only then. */
+    void remove(List<DemoResource> resources) {
         List<String> ids = new ArrayList<>();
         for (DemoResource resource : resources) {
-            boolean wipe = agreed || !resource.contents().mayHaveOtherData();
             List<String> labelled = resource.apps().stream().map(App::id).toList();
             if (!resource.name().isEmpty() && labelled.containsAll(InstalledApps.of(client, resource.id()))) {
-                client.packages().uninstall(new Packages.Removal(resource.name(), resource.id(), false, wipe));
+                client.packages().uninstall(new Packages.Removal(resource.name(), resource.id(), false, true));
             } else {
-                labelled.forEach(app -> remove(app, wipe));
+                labelled.forEach(this::remove);
             }
             ids.addAll(labelled);
-            if (wipe) {
-                wiped.add(resource.id());
-            } else {
-                context.terminal()
-                        .note("removed " + resource.id() + ", which was still starting; its disk is kept, because"
-                                + " its contents are unknown");
-            }
-        }
-        if (!wiped.isEmpty()) {
-            context.terminal().note("removed including data: " + String.join(", ", wiped));
         }
         if (!ids.isEmpty()) {
+            context.terminal()
+                    .note("removed including data: "
+                            + String.join(
+                                    ", ",
+                                    resources.stream().map(DemoResource::id).toList()));
             awaitEnd(ids);
         }
     }
 
     /** A single app, or one in a group to which others were added. */
-    private void remove(String app, boolean wipe) {
+    private void remove(String app) {
         try {
-            client.apps().remove(app, true, wipe);
+            client.apps().remove(app, true, true);
         } catch (ClientException e) {
             if (e.status() != 404) {
                 throw e;

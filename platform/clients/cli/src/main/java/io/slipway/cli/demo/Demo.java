@@ -1,6 +1,7 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -79,7 +80,7 @@ final class Demo {
         long refused = Math.max(0, after.deadLettered() - before.deadLettered());
         // A restarted sink counts from zero. Without lag, every row that was sent has been stored or rejected.
         long stored = after.stored() < before.stored() ? sent - refused : after.stored() - before.stored();
-        StoredPoints points = StoredPoints.of(query, context.clock());
+        StoredPoints points = StoredPoints.of(query);
         List<String> notes = notes(source);
         notes.addAll(points.gaps());
         return new DemoResult(
@@ -191,10 +192,9 @@ final class Demo {
     /**
      * Removes what {@link #run} created, and stops the cluster if the demo started it and no other apps run there.
      *
-     * @param yes whether to skip the confirmation
      * @return whether there was anything to clean up
      */
-    boolean stop(boolean yes) {
+    boolean stop(Consent consent) {
         boolean answers = client.answers();
         boolean any = false;
         if (answers) {
@@ -202,15 +202,13 @@ final class Demo {
             List<DemoResource> resources = cleanUp.resources(new DataServices(context)::of);
             boolean job = batch.exists();
             any = job || !resources.isEmpty();
-            boolean agreed = any && cleanUp.confirm(resources, job ? List.of("job " + BatchJob.ID) : List.of(), yes);
+            if (any) {
+                cleanUp.confirm(resources, job ? List.of("job " + BatchJob.ID) : List.of(), consent);
+            }
             if (job) {
                 batch.remove();
             }
-            cleanUp.remove(resources, agreed);
-            if (client.apps().find(SourceApp.ID).filter(SourceApp::isSourceApp).isPresent()) {
-                removeSource();
-                any = true;
-            }
+            cleanUp.remove(resources);
             cleanUp.listRemaining();
         }
         return local.stopUnlessUsed(answers) || any;
@@ -298,7 +296,7 @@ final class Demo {
         if (left.isEmpty()) {
             return;
         }
-        if (!DemoLabel.PIPELINE.isOn(left.get()) && !SourceApp.isSourceApp(left.get())) {
+        if (!DemoLabel.PIPELINE.isOn(left.get())) {
             throw new CommandException("there is an app " + SourceApp.ID
                     + " that was not created by a demo. The demo needs this name: delete or rename the app.");
         }

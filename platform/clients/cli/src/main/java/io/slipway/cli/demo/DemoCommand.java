@@ -2,6 +2,7 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import java.net.URI;
@@ -59,8 +60,8 @@ public final class DemoCommand extends ApiCommand {
                     + " Lists everything and asks first.")
     private boolean stop;
 
-    @Option(names = "--yes", description = "With --stop: do not ask for confirmation.")
-    private boolean yes;
+    @Mixin
+    private Consent consent = new Consent();
 
     @Mixin
     private final StartOptions start = new StartOptions();
@@ -89,7 +90,7 @@ public final class DemoCommand extends ApiCommand {
     }
 
     private void stop(Demo demo) {
-        boolean any = demo.stop(yes);
+        boolean any = demo.stop(consent);
         if (json()) {
             terminal().json(Json.object().with("stopped", any));
         } else {

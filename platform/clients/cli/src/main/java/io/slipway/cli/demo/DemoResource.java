@@ -40,11 +40,6 @@ record DemoResource(String id, String name, List<App> apps, Contents contents) {
             return new Contents(kind, List.of(), List.of(), false);
         }
 
-        /** Whether removing it may delete data that the demo did not create. */
-        boolean mayHaveOtherData() {
-            return !known || !others.isEmpty();
-        }
-
         private String describe() {
             if (!known) {
                 return "it does not respond, so its " + kind + " are unknown";
@@ -54,14 +49,6 @@ record DemoResource(String id, String name, List<App> apps, Contents contents) {
                     others.isEmpty() ? "" : kind + " that the demo did not create: " + String.join(", ", others);
             return own + (own.isEmpty() || foreign.isEmpty() ? "" : "; ") + foreign;
         }
-    }
-
-    /** Whether it does not respond because it is still being deployed, as after an interrupted demo. */
-    boolean isStarting() {
-        return !contents.known
-                && apps.stream()
-                        .allMatch(
-                                app -> app.healthy() == 0 && !app.deployments().isEmpty());
     }
 
     /** Describes what will be removed. */

@@ -77,12 +77,6 @@ final class SourceApp {
                 .with("portDefinitions", anyPorts(definition.get("portDefinitions")));
     }
 
-    /** Whether an app replays a file. It may be from an earlier version, which set no label. */
-    static boolean isSourceApp(App app) {
-        return app.id().equals(ID)
-                && (app.json().get("cmd").toString() + app.json().get("args")).contains(SOURCE);
-    }
-
     private static Json withSource(String field, Json value) {
         return field.equals("cmd") || field.equals("args")
                 ? Json.parse(value.toString().replace(SINK, SOURCE))

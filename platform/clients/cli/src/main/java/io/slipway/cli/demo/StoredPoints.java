@@ -1,7 +1,6 @@
 package io.slipway.cli.demo;
 
 import io.slipway.client.json.Json;
-import io.slipway.runtime.time.Clock;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,20 +18,20 @@ import java.util.Optional;
  * @param gaps what is not included in these numbers, and why
  */
 record StoredPoints(Map<String, Long> byType, List<String> gaps) {
-    /** The metrics of a pipeline that does not list them. */
-    private static final List<String> USUAL = List.of("crimes", "github.events");
-
+    private static final String NO_ANSWER = "the query program did not respond in time";
     private static final int MOST_METRICS = 50;
 
     /** Queries the pipeline. */
-    static StoredPoints of(Endpoint query, Clock clock) {
-        List<String> metrics = query.get("/api/v1/metricnames")
-                .map(answer -> answer.get("results").texts())
-                .orElse(USUAL);
+    static StoredPoints of(Endpoint query) {
+        Optional<Json> names = query.get("/api/v1/metricnames");
+        if (names.isEmpty()) {
+            return new StoredPoints(Map.of(), List.of("The points were not counted: " + NO_ANSWER));
+        }
+        List<String> metrics = names.get().get("results").texts();
         Map<String, Long> counts = new HashMap<>();
         List<String> gaps = new ArrayList<>();
         for (String metric : metrics.subList(0, Math.min(MOST_METRICS, metrics.size()))) {
-            new Counting(query, metric, clock, counts)
+            new Counting(query, metric, counts)
                     .run()
                     .ifPresent(reason -> gaps.add("Not all points of metric " + metric + " were counted: " + reason));
         }
@@ -60,13 +59,11 @@ record StoredPoints(Map<String, Long> byType, List<String> gaps) {
 
         private final Endpoint query;
         private final String metric;
-        private final Clock clock;
         private final Map<String, Long> counts;
 
-        Counting(Endpoint query, String metric, Clock clock, Map<String, Long> counts) {
+        Counting(Endpoint query, String metric, Map<String, Long> counts) {
             this.query = query;
             this.metric = metric;
-            this.clock = clock;
             this.counts = counts;
         }
 
@@ -75,7 +72,7 @@ record StoredPoints(Map<String, Long> byType, List<String> gaps) {
             String path = "/extent?metric=" + URLEncoder.encode(metric, StandardCharsets.UTF_8);
             Optional<Json> extent = query.get(path);
             if (extent.isEmpty()) {
-                return inParts(0, clock.now().toEpochMilli()); // an earlier version that does not have this request
+                return Optional.of(NO_ANSWER);
             }
             Json start = extent.get().get("start");
             return start.isMissing()
@@ -99,7 +96,7 @@ record StoredPoints(Map<String, Long> byType, List<String> gaps) {
                 }
                 String reason = reply.map(answer ->
                                 String.join("; ", answer.body().get("errors").texts()))
-                        .orElse("the query program did not respond in time");
+                        .orElse(NO_ANSWER);
                 boolean tooMany =
                         reply.isPresent() && reply.get().status() == 400; // the only reason for this status here
                 if (from == end || (!tooMany && ++silent == TRIES)) {

@@ -120,10 +120,7 @@ public final class PortForward extends ApiCommand {
         } catch (IOException e) {
             throw new CommandException(e.getMessage() + ".");
         } catch (ClientException e) {
-            throw e.status() == 404
-                    ? new CommandException("the node of task " + task.id()
-                            + " is not connected, or runs a release without port-forward.")
-                    : e;
+            throw e.status() == 404 ? new CommandException("the node of task " + task.id() + " is not connected.") : e;
         }
     }
 

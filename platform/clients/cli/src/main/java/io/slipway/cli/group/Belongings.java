@@ -6,7 +6,6 @@ import io.slipway.client.SlipwayClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What is at the path of a group besides its apps and pods. */
@@ -22,23 +21,12 @@ final class Belongings {
         this.client = client;
         this.group = group;
         String folder = group.id().substring(1);
-        jobs = visible(client.jobs()::list).stream()
+        jobs = client.jobs().list().stream()
                 .filter(job -> job.id().replace('.', '/').startsWith(folder + "/"))
                 .toList();
-        secrets = visible(() -> client.secrets().list(folder)).stream()
+        secrets = client.secrets().list(folder).stream()
                 .map(name -> folder + "/" + name)
                 .toList();
-    }
-
-    private static <T> List<T> visible(Supplier<List<T>> request) {
-        try {
-            return request.get();
-        } catch (ClientException e) {
-            if (e.status() / 100 == 4 || e.status() == 501) {
-                return List.of();
-            }
-            throw e;
-        }
     }
 
     /** What {@link #remove} would delete, in words. */

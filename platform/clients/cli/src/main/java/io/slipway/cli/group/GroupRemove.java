@@ -57,7 +57,7 @@ final class GroupRemove extends ChangeCommand {
         List<String> all = Stream.concat(members.stream(), belongings.removable(secrets).stream())
                 .toList();
         boolean whole = wipe && guard().wiping(group.id(), members).isEmpty();
-        if (!all.isEmpty() || (wipe && !consent.isUnattended(context()))) {
+        if (!all.isEmpty() || wipe) {
             consent.require(
                     context(),
                     () -> "Delete " + String.join(", ", all.isEmpty() ? List.of(group.id()) : all)

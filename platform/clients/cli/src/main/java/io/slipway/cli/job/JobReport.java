@@ -57,17 +57,11 @@ final class JobReport {
     }
 
     private static State state(JobRun run) {
-        State guessed = switch (run.status()) { // an older cluster has no word for it
-            case "SUCCESS" -> State.of(true, "success");
-            case "FAILED" -> State.of(false, "failed");
-            case "SKIPPED" -> State.pending("skipped");
-            case "ACTIVE" -> State.of(true, "running");
-            default -> State.pending("waiting");
+        State.Level level = switch (run.status()) {
+            case "SUCCESS", "ACTIVE" -> State.Level.GOOD;
+            case "FAILED" -> State.Level.BAD;
+            default -> State.Level.PENDING;
         };
-        return run.json()
-                .get("state")
-                .text()
-                .map(word -> new State(word, guessed.level()))
-                .orElse(guessed);
+        return new State(run.json().get("state").text(""), level);
     }
 }

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
+import io.slipway.client.LogFormat;
 import io.slipway.client.Master;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
@@ -46,10 +47,10 @@ final class MasterList extends ApiCommand {
         }
         table.print(terminal());
         try {
-            client().masters()
-                    .format()
-                    .filter(format -> !format.isFinalized())
-                    .ifPresent(format -> terminal().note(Finalization.describe(format, "slipway master finalize")));
+            LogFormat format = client().masters().logFormat();
+            if (!format.isFinalized()) {
+                terminal().note(Finalization.describe(format, "slipway master finalize"));
+            }
         } catch (ClientException e) {
             terminal().note("The format level is not known: " + e.getMessage());
         }

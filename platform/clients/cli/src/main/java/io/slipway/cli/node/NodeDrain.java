@@ -4,6 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.command.FinishLimit;
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Node;
 import io.slipway.client.Nodes;
@@ -63,7 +64,10 @@ final class NodeDrain extends ApiCommand {
             description = "Maximum time a task may take to stop. Default: the task's own setting.")
     private @Nullable Duration maxGrace;
 
-    @Option(names = "--gone", description = "Remove the node from the cluster when all tasks have stopped.")
+    @Option(
+            names = "--gone",
+            description = "Remove the node from the cluster when all tasks have stopped."
+                    + " It asks first if the node has volumes.")
     private boolean gone;
 
     @Option(
@@ -92,6 +96,9 @@ final class NodeDrain extends ApiCommand {
     @Option(names = "--dry-run", description = "Show for which builds and jobs it would wait, without draining.")
     private boolean dryRun;
 
+    @Mixin
+    private Consent consent = new Consent();
+
     NodeDrain(Context context) {
         super(context);
     }
@@ -113,9 +120,9 @@ final class NodeDrain extends ApiCommand {
             preview(node);
             return;
         }
-        if (gone) {
-            guard().losingNode(node.id());
-        } else {
+        if (gone && !guard().losingNode(node.id()).isEmpty()) {
+            consent.require(context(), () -> "Delete node " + name + " with its volumes?", "nothing was changed");
+        } else if (!gone) {
             guard().list(
                             "The users of this data stop, and wait for the node; 'slipway volume move' moves a volume:",
                             guard().onNode(node.id()).stream()

@@ -66,7 +66,7 @@ final class NodeList extends ApiCommand {
                 + Format.amount(resource, node.lendable(resource));
     }
 
-    /** @param named the cluster's words; an older cluster has none */
+    /** @param named the cluster's words, which lack a node that has just joined */
     static State state(Node node, Map<String, String> named) {
         String word = named.getOrDefault(node.id(), node.state());
         State.Level level = switch (word) {

@@ -55,7 +55,7 @@ final class NodeRemove extends ApiCommand {
         Optional<Node> node = node();
         String id = node.map(Node::id).orElse(name);
         guard().losingNode(id);
-        consent.requireToDelete(context(), "node " + name + " with its volumes");
+        consent.require(context(), () -> "Delete node " + name + " with its volumes?", "nothing was deleted");
         node.filter(this::isAlone).ifPresent(one -> client().nodes().revoke(one.hostname()));
         try {
             client().nodes().remove(id);

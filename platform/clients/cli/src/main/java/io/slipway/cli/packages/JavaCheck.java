@@ -60,7 +60,7 @@ public record JavaCheck(SlipwayClient client) {
             }
             return problem;
         } catch (ClientException | IllegalArgumentException e) {
-            return Optional.empty(); // older agents cannot be asked, and the scheduler reports an invalid label
+            return Optional.empty(); // it is only advice, and the scheduler reports an invalid label
         }
     }
 

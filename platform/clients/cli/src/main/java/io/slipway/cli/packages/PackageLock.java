@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "lock",
         description = "Resolves the Maven artifacts of package sources and pins each jar by its SHA-256: writes"
                 + " a lock file next to resource.json and adds its hash to the URL.",
-        footer = {"%nExamples:", "  slipway package lock universe-packages/packages/K/kafka/0"})
+        footer = {"%nExamples:", "  slipway package lock packages/K/kafka/0"})
 final class PackageLock extends ApiCommand {
     private static final int DEPTH = 6;
 

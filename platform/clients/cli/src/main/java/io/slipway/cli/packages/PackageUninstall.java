@@ -56,8 +56,8 @@ final class PackageUninstall extends ApiCommand {
     protected void run() {
         if (wipe) {
             listData();
-            consent.requireToDelete(
-                    context(), (!appId.isEmpty() ? appId : all ? "every " + name : name) + " with its data");
+            String what = !appId.isEmpty() ? appId : all ? "every " + name : name;
+            consent.require(context(), () -> "Delete " + what + " with its data?", "nothing was deleted");
         }
         Packages.Removal removal = new Packages.Removal(name, appId, all, wipe);
         Json answer = PackageErrors.explained(

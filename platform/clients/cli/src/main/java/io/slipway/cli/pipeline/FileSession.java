@@ -77,12 +77,9 @@ final class FileSession implements AutoCloseable {
         while (true) {
             Json file = run("check", options);
             boolean asking = file.get("state").text("").equals("asking");
+            // A pipeline of 0.4.0 lists apart the questions for which it would guess.
             List<Json> open = file.get(asking ? "questions" : "assumptions").items();
-            if (!asking && (open.isEmpty() || !dialog.typed())) {
-                open.forEach(one -> context.terminal()
-                        .note("slipway: warning: nobody answered: "
-                                + one.get("text").text("") + " (--"
-                                + one.get("option").text("") + ")"));
+            if (open.isEmpty()) {
                 return file;
             }
             Json question = open.get(0);

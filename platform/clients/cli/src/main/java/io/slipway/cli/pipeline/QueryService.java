@@ -14,7 +14,6 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.Query;
-import io.slipway.runtime.codes.FixedWording;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -112,10 +111,7 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
         } catch (JsonException e) {
             errors = List.of();
         }
-        if (errors.stream().anyMatch(FixedWording::lacksPipelinePath)) {
-            return new CommandException("the installed pipeline does not support this yet; update it with"
-                    + " 'slipway package update " + PACKAGE + "'.");
-        }
+
         return new CommandException(
                 errors.isEmpty()
                         ? "the pipeline returned status " + status + ": " + new String(body, StandardCharsets.UTF_8)

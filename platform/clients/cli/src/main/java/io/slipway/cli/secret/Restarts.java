@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Restarts the apps and pods that use a secret, and has the options for that. */
@@ -45,12 +46,21 @@ final class Restarts {
         return (wait ? "Restarted " : "Began to restart ") + String.join(", ", ids) + ".";
     }
 
+    /** The value has changed already, so the command must not fail for the sake of a remark. */
+    private static Stream<Secret.User> users(SlipwayClient client, String path) {
+        try {
+            return client.secrets().describe(path).stream().flatMap(secret -> secret.users().stream());
+        } catch (ClientException e) {
+            return Stream.empty();
+        }
+    }
+
     /** After a new value: restarts the users if that is wanted, and otherwise names those that keep the old one. */
     List<String> afterChange(Context context, SlipwayClient client, String path, boolean restart) {
         if (restart) {
             return run(context, client, path);
         }
-        List<String> outdated = SecretShow.users(client, path)
+        List<String> outdated = users(client, path)
                 .filter(user -> user.outdated() > 0)
                 .map(Secret.User::id)
                 .toList();

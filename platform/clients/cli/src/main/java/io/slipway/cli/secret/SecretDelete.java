@@ -1,10 +1,8 @@
 package io.slipway.cli.secret;
 
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.ClientException;
 import io.slipway.client.Secret;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -39,19 +37,10 @@ final class SecretDelete extends ApiCommand {
 
     @Override
     protected void run() {
-        List<Secret.User> users = SecretShow.users(client(), path).toList();
-
-        if (force || users.stream().noneMatch(Secret.User::required)) { // otherwise it is refused
-            consent.requireToDelete(context(), "the secret " + path + " with all its versions");
-        }
-        try {
-            client().secrets().remove(path, force);
-        } catch (ClientException e) {
-            if (e.status() != 404) {
-                throw e;
-            }
-            throw new CommandException("there is no secret '" + path + "'; 'slipway secret list' lists them");
-        }
+        List<Secret.User> users = SecretShow.get(client(), path).users();
+        consent.require(
+                context(), () -> "Delete the secret " + path + " with all its versions?", "nothing was deleted");
+        client().secrets().remove(path, force);
         users.forEach(user -> terminal()
                 .note("slipway: warning: " + user.kind() + " " + (user.id().isEmpty() ? "(hidden)" : user.id())
                         + (user.required() ? " still needs it." : " may have read it, and no longer can.")));

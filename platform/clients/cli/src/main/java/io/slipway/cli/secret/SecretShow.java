@@ -4,11 +4,9 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
-import io.slipway.client.ClientException;
 import io.slipway.client.Secret;
 import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.text.Format;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -29,19 +27,8 @@ final class SecretShow extends ApiCommand {
     static Secret get(SlipwayClient client, String path) {
         return client.secrets()
                 .describe(path)
-                .orElseThrow(() -> new CommandException(
-                        client.secrets().find(path).isPresent()
-                                ? "the masters know neither versions nor users of secrets; upgrade them"
-                                : "there is no secret '" + path + "'; 'slipway secret list' lists them"));
-    }
-
-    /** For remarks, whose absence must not fail a change. */
-    static Stream<Secret.User> users(SlipwayClient client, String path) {
-        try {
-            return client.secrets().describe(path).stream().flatMap(secret -> secret.users().stream());
-        } catch (ClientException e) {
-            return Stream.empty();
-        }
+                .orElseThrow(() ->
+                        new CommandException("there is no secret '" + path + "'; 'slipway secret list' lists them"));
     }
 
     @Override

@@ -32,8 +32,7 @@ abstract class ServiceCall extends ApiCommand {
 
     /** What is wrong if the service has no such parts as Kafka has. */
     final String notKafka(String parts) {
-        return name() + " has no " + parts + ": it is not Kafka, or an earlier version of the package. 'slipway package"
-                + " update " + name() + "' updates it";
+        return name() + " has no " + parts + ": it is not Kafka";
     }
 
     @Override

@@ -51,8 +51,8 @@ final class ServiceShell extends NodeCall {
         App app = client().apps().get(name());
         String script = app.labels().get(LABEL);
         if (script == null) {
-            throw new CommandException(name() + " has no shell that you may use. A database of an earlier version gets"
-                    + " it with 'slipway package update'; Kafka has 'topic produce' and 'topic consume'.");
+            throw new CommandException(
+                    name() + " has no shell that you may use. Kafka has 'topic produce' and 'topic consume'.");
         }
         Task task = choose(app);
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script, "shell"));

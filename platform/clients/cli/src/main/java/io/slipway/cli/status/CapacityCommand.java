@@ -7,7 +7,6 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.Capacity;
 import io.slipway.definitions.file.Definition;
 import io.slipway.definitions.file.SubmissionCheck;
-import io.slipway.definitions.translation.Kind;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,9 +78,8 @@ public final class CapacityCommand extends ApiCommand {
             throw CommandException.usage("give either --file or --without.");
         }
         Definition written = Definition.read(context(), name);
-        Capacity.Forecast forecast = SubmissionCheck.of(context(), client(), false)
-                .adding(written, Kind.of(written.json()))
-                .sent(client().capacity()::fit);
+        Capacity.Forecast forecast =
+                SubmissionCheck.of(context(), client(), false).asking(written).sent(client().capacity()::fit);
         if (json()) {
             terminal().json(forecast.json());
         } else {

@@ -7,10 +7,11 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Health;
+import io.slipway.client.ProblemReport;
 import io.slipway.client.Production;
+import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -66,9 +67,9 @@ public final class HealthCommand extends ApiCommand {
             return;
         }
         Health health = client().health();
-        ProblemLines problems = nodesOnly ? new ProblemLines(Optional.empty()) : ProblemLines.of(client());
+        ProblemLines problems = new ProblemLines(nodesOnly ? new ProblemReport(Json.object()) : client().problems());
         if (json()) {
-            terminal().json(problems.addTo(health.json()));
+            terminal().json(nodesOnly ? health.json() : problems.addTo(health.json()));
         } else {
             print(health);
             if (!problems.all().isEmpty() || !problems.unchecked().isEmpty()) {
@@ -94,9 +95,7 @@ public final class HealthCommand extends ApiCommand {
         Production gaps = client().production();
         accepted.forEach(gap -> gaps.accept(gap, reason));
         reopened.forEach(gaps::reopen);
-        GapReport report = new GapReport(ProblemLines.ifServed(gaps::gaps)
-                .orElseThrow(() -> new CommandException(
-                        "the cluster does not show its gaps; that needs any role, and masters of 0.4.0 or later")));
+        GapReport report = new GapReport(gaps.gaps());
         if (json()) {
             terminal().json(report.json());
         } else {

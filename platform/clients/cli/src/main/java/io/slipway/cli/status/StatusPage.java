@@ -1,7 +1,6 @@
 package io.slipway.cli.status;
 
 import io.slipway.cli.terminal.Terminal;
-import io.slipway.client.App;
 import io.slipway.client.Deployment;
 import io.slipway.client.Job;
 import io.slipway.client.Node;
@@ -55,21 +54,12 @@ public record StatusPage(
                 url,
                 client.info().version(),
                 client.nodes().list(),
-                client.overview().counts().orElseGet(() -> counted(client.apps().list())),
+                client.overview().counts().orElseThrow(),
                 client.pods().list(),
                 client.deployments().list(),
                 client.queue().list(),
-                jobs(client),
-                ProblemLines.of(client));
-    }
-
-    private static Overview.Counts counted(List<App> apps) {
-        return new Overview.Counts(
-                apps.size(), apps.stream().mapToLong(App::running).sum());
-    }
-
-    private static List<Job> jobs(SlipwayClient client) {
-        return ProblemLines.ifServed(client.jobs()::list).orElse(List.of());
+                client.jobs().list(),
+                new ProblemLines(client.problems()));
     }
 
     /** Prints the page. */

@@ -1,7 +1,5 @@
 package io.slipway.cli.volume;
 
-import java.util.Map;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The noun. */
@@ -24,23 +22,4 @@ import picocli.CommandLine.Command;
             VolumeRemove.class
         },
         footer = {"%nExamples:", "  slipway volume list", "  slipway volume export /shop/db db.tar.gz"})
-public final class VolumeCommand {
-    /** The verbs of earlier releases, with the commands that they still run. */
-    private static final Map<String, Class<?>> FORMER = Map.of(
-            "backup", VolumeExport.class,
-            "restore", VolumeImport.class,
-            "rename", VolumeName.class,
-            "backups", VolumeBackupStatus.class,
-            "snapshots", VolumeBackupList.class,
-            "recover", VolumeBackupRestore.class,
-            "password", VolumePassword.class);
-
-    /** Adds those as hidden commands. Help and completion would show picocli's own aliases. */
-    public static void addFormerVerbs(CommandLine volume, CommandLine.IFactory factory) {
-        FORMER.forEach((verb, type) -> {
-            CommandLine former = new CommandLine(type, factory);
-            former.getCommandSpec().name(verb).usageMessage().hidden(true);
-            volume.addSubcommand(verb, former);
-        });
-    }
-}
+public final class VolumeCommand {}

@@ -9,7 +9,8 @@ class BuildWaitTest {
     private static final Json POOL = Json.parse("""
         {"controllers":[{"queue":[
           {"job":"new","why":"slipway-signpost.linux.7c is offline","reason":null},
-          {"job":"large","why":"slipway-signpost.linux.7c is offline","reason":"the cluster has no free resources for 0.5 CPU, 1 GB"}]}]}""");
+          {"job":"large","why":"slipway-signpost.linux.7c is offline","code":"no-offers",
+           "reason":"the cluster has no free resources for 0.5 CPU, 1 GB"}]}]}""");
 
     @Test
     void aFullClusterIsNamedWithTheWayOut() {

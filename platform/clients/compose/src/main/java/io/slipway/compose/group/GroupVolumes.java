@@ -10,16 +10,15 @@ import java.util.Set;
  *
  * @param known also those of removed apps
  * @param coming the full names that get earlier data before the group is released
- * @param hasNames whether the cluster can have named volumes, which needs a finalized upgrade
  * @param inLima whether its engine runs in a machine of Lima, where only named volumes keep the owners of files
  */
-public record GroupVolumes(List<Volume> known, Set<String> coming, boolean hasNames, boolean inLima) {
+public record GroupVolumes(List<Volume> known, Set<String> coming, boolean inLima) {
     /** Those of a new cluster. */
-    public static final GroupVolumes NONE = new GroupVolumes(List.of(), Set.of(), true, false);
+    public static final GroupVolumes NONE = new GroupVolumes(List.of(), Set.of(), false);
 
     /** Returns a copy in which these names exist too. */
     public GroupVolumes with(Set<String> names) {
-        return new GroupVolumes(known, names, hasNames, inLima);
+        return new GroupVolumes(known, names, inLima);
     }
 
     /** Whether a volume has this full name, or is about to. */

@@ -72,9 +72,7 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
                 && !service.get(Service.EXTENSION).has("autoscale");
         if (counted && OneShots.staysEnded(service)) {
             draft.label("SLIPWAY_MAY_END", "true", restart);
-            if (!target.volumes().hasNames()) {
-                notes.add(restart, "it is restarted whenever it ends, until the cluster is upgraded and finalized");
-            } else if (!restart.text().matches("|on-failure")) {
+            if (!restart.text().matches("|on-failure")) {
                 notes.add(restart, "it stays ended after the exit code 0, but is restarted after every failure");
             }
         } else if (!restart.text().matches("|always|unless-stopped|any")) {

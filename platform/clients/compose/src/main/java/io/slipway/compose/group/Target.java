@@ -23,7 +23,7 @@ public interface Target {
     /** The definitions of the apps that earlier deployments have put into the group. */
     List<Json> present();
 
-    /** Whether a set-up step with this id must be a job: it has been one, or the cluster cannot let an app end. */
+    /** Whether a set-up step with this id must be a job: it has been one. */
     default boolean needsJob(String id) {
         return false;
     }

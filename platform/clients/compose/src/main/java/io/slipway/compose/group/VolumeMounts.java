@@ -154,7 +154,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
                 draft.label(DataUse.NAME_LABEL + source.name, mount.path(), mount.at());
             }
             mount.addTo(draft, "persistent", Json.object().with("size", source.size()));
-        } else if (inEngine.isEmpty() && volumes.hasNames()) {
+        } else if (inEngine.isEmpty()) {
             mount.addTo(
                     draft,
                     "named",
@@ -166,17 +166,11 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
         } else if (earlier().isPersistent(source.name)
                 || earlier().persistent(service).containsKey(mount.path())) {
             throw mount.at()
-                    .wrong("'" + source.name
-                            + "' cannot be shared or renamed until the cluster"
-                            + " is upgraded to 0.3, and that is finalized");
+                    .wrong("'" + source.name + "' has data both in a persistent volume and in the engine's volume "
+                            + inEngine.get() + "; give the one that you want the name " + name
+                            + " with 'slipway volume name'");
         } else {
-            ofEngine(
-                    mount,
-                    inEngine.orElse(
-                            source.declared == null
-                                    ? source.engines.stream().findFirst().orElse(engineName(source.name))
-                                    : Mounts.name(source.declared, engineName(source.name))),
-                    Yaml.nothing(mount.at().place()));
+            ofEngine(mount, inEngine.get(), Yaml.nothing(mount.at().place()));
         }
     }
 

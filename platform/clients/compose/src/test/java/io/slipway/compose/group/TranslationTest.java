@@ -126,13 +126,20 @@ class TranslationTest {
     }
 
     @Test
-    void servicesShareAVolumeByItsNameOnceTheUpgradeIsFinalized() {
+    void servicesThatShareAVolumeOfTheEngineUseItsNameOnceItHasOne() {
         String services = "a: {image: i, volumes: ['data:/a']}\nb: {image: i, volumes: ['data:/b:ro']}";
-        Target earlier = new Cluster(false, false, List.of(), new GroupVolumes(List.of(), Set.of(), false, false));
-        List<Json> before = apps(earlier, services);
-        assertThat(before)
-                .hasSize(2)
-                .allSatisfy(app -> assertThat(plain(app)).contains("name:shop_data", "[[hostname,IS,node-1]]"));
+        // As release 0.2 has stored them.
+        String stored = """
+    {"id":"/shop/$","labels":{"SLIPWAY_COMPOSE_SERVICE":"$","SLIPWAY_PORT_VARIABLES":"false",
+    "SLIPWAY_SHORT_NAMES":"$"},"container":{"type":"DOCKER","docker":{"image":"i"},"volumes":[
+    {"containerPath":"/$","mode":"%s","external":{"provider":"dvdi","name":"shop_data","shared":true,
+    "options":{"dvdi/driver":"local"}}}],"portMappings":[]},"taskKillGracePeriodSeconds":10,"cpus":0.1,
+    "resourceLimits":{"cpus":"unlimited","mem":"unlimited"},"mem":256,"instances":1,%s
+    "constraints":[["hostname","IS","node-1"]],"networks":[{"mode":"container/bridge"}]}""";
+        String stopsFirst = "\"upgradeStrategy\":{\"minimumHealthCapacity\":0,\"maximumOverCapacity\":0},";
+        List<Json> before = List.of(
+                Json.parse(stored.replace("$", "a").formatted("RW", stopsFirst)),
+                Json.parse(stored.replace("$", "b").formatted("RO", "")));
 
         Translation unnamed = translate(new Cluster(false, false, before), services);
         assertThat(unnamed.group().get("apps").items())
@@ -284,7 +291,7 @@ class TranslationTest {
                 false,
                 false,
                 apps(INSTALLED, "db: {image: i, volumes: ['data:/d', '/srv:/s']}"),
-                new GroupVolumes(List.of(own("/shop/db", "/d", "/shop/data")), Set.of(), true, false));
+                new GroupVolumes(List.of(own("/shop/db", "/d", "/shop/data")), Set.of(), false));
         Translation next = translate(deployed, edited);
         assertThat(plain(next.group())).contains(mount);
         assertThat(next.replaced()).hasSize(replaced);
@@ -451,7 +458,7 @@ class TranslationTest {
     }
 
     private static Target mac(List<Json> present, Volume... kept) {
-        return new Cluster(true, false, present, new GroupVolumes(List.of(kept), Set.of(), true, true));
+        return new Cluster(true, false, present, new GroupVolumes(List.of(kept), Set.of(), true));
     }
 
     @Test
@@ -477,7 +484,7 @@ class TranslationTest {
                 false,
                 false,
                 before,
-                new GroupVolumes(List.of(own("/shop/a", "/one", "/shop/folder.state")), Set.of(), true, false));
+                new GroupVolumes(List.of(own("/shop/a", "/one", "/shop/folder.state")), Set.of(), false));
 
         assertThat(app(deployed, "volumes: ['./state:/one']")).isEqualTo(plain(before.get(0)));
         assertThat(app(deployed, "volumes: ['./state:/two']"))

@@ -60,7 +60,7 @@ public record Export(
             Releaser releaser, Path folder, String path, Optional<String> name, List<String> recipients) {
         requireEmpty(folder);
         String within = Member.resolved("/", path);
-        List<Folders.Folder> folders = folders(releaser.client());
+        List<Folders.Folder> folders = releaser.client().folders().list("/", false);
         List<String> names = folders.stream()
                 .filter(one -> one.path().equals(within))
                 .map(Folders.Folder::name)
@@ -87,18 +87,6 @@ public record Export(
         cluster.warnings().forEach(text -> releaser.caller().warn(text + "."));
         return new ExportedFolder(
                 source.name(), within, List.copyOf(files.keySet()), !export.owners.isEmpty(), cluster.warnings());
-    }
-
-    /** Masters of 0.2.0 have none. Their export is a way to move to a new cluster. */
-    private static List<Folders.Folder> folders(SlipwayClient client) {
-        try {
-            return client.folders().list("/", false);
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return List.of();
-            }
-            throw e;
-        }
     }
 
     private static void requireEmpty(Path folder) {
@@ -223,18 +211,12 @@ public record Export(
     }
 
     private void warnOfShares() {
-        try {
-            client.network().status().get("shares").items().stream()
-                    .map(share -> share.get("path").text(""))
-                    .filter(this::isExported)
-                    .distinct()
-                    .forEach(path -> cluster.warn(path + " is shared with other teams; unless it has 'shareWith',"
-                            + " repeat 'slipway network share' on another cluster"));
-        } catch (ClientException e) {
-            if (e.status() / 100 != 4) { // masters of 0.2.0 have no shares
-                throw e;
-            }
-        }
+        client.network().status().get("shares").items().stream()
+                .map(share -> share.get("path").text(""))
+                .filter(this::isExported)
+                .distinct()
+                .forEach(path -> cluster.warn(path + " is shared with other teams; unless it has 'shareWith',"
+                        + " repeat 'slipway network share' on another cluster"));
     }
 
     static String yaml(Json json) {

@@ -1,9 +1,7 @@
 package io.slipway.deploy.apply;
 
-import io.slipway.client.ClientException;
 import io.slipway.client.Folders;
 import io.slipway.client.SlipwayClient;
-import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
@@ -13,21 +11,12 @@ import java.util.stream.Collectors;
 
 /** The folders that were applied to a cluster. */
 public record FolderList(SlipwayClient client) {
-    /** With an explanation for masters that have no folders. */
-    public List<Folders.Folder> at(String path, boolean check) {
-        try {
-            return client.folders().list(path, check);
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                throw new DeployException("the masters do not know folders; upgrade the cluster to 0.3.0 or later.");
-            }
-            throw e;
-        }
-    }
 
     /** Those at or below a path. */
     public List<Folders.Folder> previews(String path) {
-        return at(path, false).stream().filter(one -> one.expires().isPresent()).toList();
+        return client.folders().list(path, false).stream()
+                .filter(one -> one.expires().isPresent())
+                .toList();
     }
 
     /** The one with this path. */

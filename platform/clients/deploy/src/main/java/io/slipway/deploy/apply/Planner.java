@@ -75,7 +75,10 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
         try {
             caller = client.accounts().whoami();
         } catch (ClientException e) {
-            return; // a cluster without logins, or a task
+            if (e.status() == 403 || e.status() == 404) {
+                return; // a task, or a cluster without logins
+            }
+            throw e;
         }
         List<String> paths = Stream.of("grants", "group_grants")
                 .flatMap(field -> caller.get(field).items().stream())

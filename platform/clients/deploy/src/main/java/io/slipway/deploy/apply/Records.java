@@ -67,7 +67,7 @@ final class Records {
 
     /** Returns this folder, if it was applied before. With {@code check} its objects have their states. */
     Optional<Folders.Folder> read(boolean check) {
-        List<Folders.Folder> all = new FolderList(client).at("/", check);
+        List<Folders.Folder> all = client.folders().list("/", check);
         cluster.remember(all);
         all.forEach(folder -> folder.objects().forEach(item -> owners.put(item.kind() + " " + item.id(), folder)));
         Optional<Folders.Folder> folder = all.stream().filter(this::isThis).findFirst();

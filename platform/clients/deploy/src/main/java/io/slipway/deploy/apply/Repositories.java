@@ -5,7 +5,6 @@ import io.slipway.deploy.apply.kinds.Defaults;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
-import io.slipway.runtime.version.Build;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -110,12 +109,8 @@ final class Repositories {
                 .with("previews", "/" + team + "/" + text(one, "previews") + "-");
     }
 
-    /** Earlier releases of the packages lack these options. */
     private static Json installed(String name, Json options) {
-        return Json.object()
-                .with("package", name)
-                .with("version", Build.VERSION)
-                .with("options", options);
+        return Json.object().with("package", name).with("options", options);
     }
 
     private void put(Declared cause, ObjectType type, String id, Json json) {

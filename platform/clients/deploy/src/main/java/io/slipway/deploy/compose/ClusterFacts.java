@@ -74,7 +74,7 @@ record ClusterFacts(
         List<App> present = client.apps().withLabels(Translation.SERVICE_LABEL).stream()
                 .filter(app -> app.id().matches(Pattern.quote(group) + "/[^/]+"))
                 .toList();
-        List<InstalledPackage> packages = ifOffered(() -> client.packages().list(), List.of());
+        List<InstalledPackage> packages = client.packages().list();
         boolean local = !nodes.isEmpty()
                 && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK));
         boolean virtual = local && attribute(nodes, "container-vm").contains("lima");
@@ -82,13 +82,9 @@ record ClusterFacts(
                 group,
                 local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
-                ifOffered(client.network()::status, Json.object())
-                        .get("allPorts")
-                        .flag(false),
+                client.network().status().get("allPorts").flag(false),
                 present,
-                ifOffered(client.jobs()::list, List.<Job>of()).stream()
-                        .map(Job::id)
-                        .toList(),
+                client.jobs().list().stream().map(Job::id).toList(),
                 installed(client, packages, "edge")
                         .map(app -> edge(app.json().get("env"), hosts(options, present, app))),
                 options.hosts(),
@@ -98,18 +94,13 @@ record ClusterFacts(
                                 .map(task -> task.host() + ":" + task.ports().get(0))
                                 .findFirst()),
                 nodes,
-                volumes(client, group, virtual),
-                name -> EarlierVolumes.inEngines(client, group, name).volumes().stream()
+                new GroupVolumes(client.volumes().list(group, false).volumes(), Set.of(), virtual),
+                name -> client.volumes().findInEngines(group, name).volumes().stream()
                         .map(Volumes.EngineVolume::host)
                         .findFirst());
     }
 
-    private static GroupVolumes volumes(SlipwayClient client, String group, boolean inLima) {
-        Volumes.Listing all = ifOffered(() -> client.volumes().list(group, false), new Volumes.Listing(Json.object()));
-        return new GroupVolumes(all.volumes(), Set.of(), all.hasNames(), inLima);
-    }
-
-    /** Those of the nodes' engines, such as {@code linux/amd64}. Agents before 0.3 do not tell theirs. */
+    /** Those of the nodes' engines, such as {@code linux/amd64}. */
     List<String> platforms() {
         return attribute(nodes, "container-platform");
     }
@@ -127,7 +118,7 @@ record ClusterFacts(
         try {
             return request.get();
         } catch (ClientException e) {
-            if (e.status() / 100 == 4 || e.status() == 501) {
+            if (e.status() == 403 || e.status() == 404) {
                 return otherwise;
             }
             throw e;
@@ -136,7 +127,7 @@ record ClusterFacts(
 
     /** Whether an instance of edge works now. */
     static boolean edgeServes(SlipwayClient client) {
-        return installed(client, ifOffered(() -> client.packages().list(), List.of()), "edge").stream()
+        return installed(client, client.packages().list(), "edge").stream()
                 .flatMap(edge -> edge.tasks().stream()
                         .filter(task -> task.running() && task.healthy().orElse(!edge.hasHealthChecks())))
                 .findAny()

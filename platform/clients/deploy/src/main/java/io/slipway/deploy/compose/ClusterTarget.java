@@ -93,8 +93,7 @@ record ClusterTarget(
 
     @Override
     public boolean needsJob(String id) {
-        return !facts.volumes().hasNames()
-                || facts.jobs().contains(id.substring(1).replace('/', '.'));
+        return facts.jobs().contains(id.substring(1).replace('/', '.'));
     }
 
     @Override

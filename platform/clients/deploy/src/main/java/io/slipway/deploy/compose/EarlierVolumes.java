@@ -4,7 +4,6 @@ import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
-import io.slipway.client.json.Json;
 import io.slipway.compose.group.Translation;
 import io.slipway.compose.group.WantedVolume;
 import io.slipway.definitions.DeployException;
@@ -47,14 +46,9 @@ final class EarlierVolumes {
         this.facts = facts;
     }
 
-    static Volumes.EngineVolumes inEngines(SlipwayClient client, String group, String name) {
-        return ClusterFacts.ifOffered(
-                () -> client.volumes().findInEngines(group, name), new Volumes.EngineVolumes(Json.object()));
-    }
-
     /** Changes nothing. Returns the full names that {@link #takeOver} will create. */
     Set<String> find(Translation planned) {
-        List<WantedVolume> all = facts.volumes().hasNames() ? planned.wanted() : List.of();
+        List<WantedVolume> all = planned.wanted();
         all.forEach(wanted -> recorded(wanted)
                 .ifPresent(volume -> takeovers.put(
                         wanted.name(),
@@ -114,7 +108,7 @@ final class EarlierVolumes {
 
     void refuseLeftBehind(Translation translation) {
         translation.wanted().stream()
-                .filter(wanted -> facts.volumes().hasNames() && !takeovers.containsKey(wanted.name()))
+                .filter(wanted -> !takeovers.containsKey(wanted.name()))
                 .forEach(wanted -> refuseLeftBehind(wanted, translation));
     }
 
@@ -145,7 +139,7 @@ final class EarlierVolumes {
 
     private Optional<Takeover> ofEngine(WantedVolume wanted) {
         for (String name : wanted.engines()) {
-            Volumes.EngineVolumes search = inEngines(client, facts.group(), name);
+            Volumes.EngineVolumes search = client.volumes().findInEngines(facts.group(), name);
             search.warnings()
                     .forEach(why -> caller.warn("cannot look for the volume " + name + " everywhere: " + why + "."));
             List<Volumes.EngineVolume> found = search.volumes().stream()

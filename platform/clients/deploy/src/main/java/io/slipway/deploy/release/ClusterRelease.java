@@ -4,7 +4,6 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
-import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Specification;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * one thread.
  */
 final class ClusterRelease {
-    private static final int NOT_FOUND = 404;
 
     private final SlipwayClient client;
     private volatile @Nullable Release started;
@@ -33,18 +31,10 @@ final class ClusterRelease {
      * @throws ClientException if it is refused; nothing was changed then
      */
     Release start(Specification desired, ReleasePolicy policy, boolean force, BooleanSupplier again) {
-        try {
-            Release release = client.releases().begin(desired.apps(), policy, force, again);
-            statusCommand = desired::statusCommand;
-            started = release;
-            return release;
-        } catch (ClientException e) {
-            if (e.status() == NOT_FOUND) {
-                throw new DeployException("the cluster is older than this program and has no releases yet."
-                        + " Upgrade it, or use the 'slipway' of its version.");
-            }
-            throw e;
-        }
+        Release release = client.releases().begin(desired.apps(), policy, force, again);
+        statusCommand = desired::statusCommand;
+        started = release;
+        return release;
     }
 
     /**

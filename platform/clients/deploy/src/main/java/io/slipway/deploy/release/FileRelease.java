@@ -92,7 +92,7 @@ public record FileRelease(Releaser releaser, Choices chosen) {
 
     private Event.Result release(Definition file) {
         TranslatedDefinition translated = translated(file);
-        releaser.terms().fallBackOn(check().policy(file, translated));
+        releaser.terms().fallBackOn(SubmissionCheck.policy(file, translated));
         Orphans orphans = new Orphans(releaser.caller(), releaser.client());
         List<App> absent = translated.kind() == Kind.GROUP
                 ? releaser.patiently(() -> orphans.of(Specification.of(translated.json()), chosen.removeOrphans))

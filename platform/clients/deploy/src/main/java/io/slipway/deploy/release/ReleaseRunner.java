@@ -78,8 +78,42 @@ final class ReleaseRunner {
         this.watch = outageRetry.retry(() -> new ReleaseWatcher(caller, client, log, request.desired.ids()));
         this.url = publicUrl(releaser.url().split(",", 2)[0].strip()).replaceAll("/+$", "");
         watch.last().apps().forEach(app -> before.put(app.id(), app));
-        this.desired = clusterWarnings.muted(() ->
-                new BuildLabels(client, request, before, outageRetry).added(request.desired.keepingInstances(before)));
+        Specification counted = request.desired.keepingInstances(before);
+        if (!request.policy.strategy().equals("rolling")) {
+            clusterWarnings
+                    .muted(() -> outageRetry.retry(() -> restartedServices(counted)))
+                    .forEach(ReleaseRunner::requireOverlap);
+        }
+        this.desired = counted.withLabels(request.buildInfo.labels());
+    }
+
+    /** The services of a Compose project that get new tasks because their definitions have changed. */
+    private List<Json> restartedServices(Specification given) {
+        if (given.apps().stream()
+                .anyMatch(app -> app.at("labels", Translation.SERVICE_LABEL).isMissing())) {
+            return List.of();
+        }
+        List<Json> relabelled = given.withLabels(id -> Optional.ofNullable(before.get(id))
+                        .map(app -> BuildInfo.of(app.labels()).labels())
+                        .orElse(Map.of()))
+                .apps();
+        List<String> restarted = client.apps().plan(relabelled).stream()
+                .flatMap(List::stream)
+                .filter(action -> action.action().startsWith("Restart"))
+                .map(action -> action.app())
+                .toList();
+        return given.apps().stream()
+                .filter(app -> restarted.contains(app.get("id").text("")))
+                .toList();
+    }
+
+    private static void requireOverlap(Json service) {
+        if (service.at("upgradeStrategy", "minimumHealthCapacity").decimal(1) == 0) {
+            throw DeployException.invalid(service.get("id").text("")
+                    + " has to stop before its new version starts, as it writes to a mounted folder"
+                    + " or holds a port of its host. Use --strategy rolling, or mount the folder with :ro."
+                    + " If two versions may write at once, give it 'deploy: {update_config: {order: start-first}}'.");
+        }
     }
 
     /** A build on an agent of the cluster uses the agent's local port; links need the URL of the leading master. */
@@ -112,7 +146,8 @@ final class ReleaseRunner {
                                         .map(action -> action.action() + " " + action.app())
                                         .toList()))
                         .toList();
-        Optional<Capacity.Forecast> forecast = forecast();
+        Optional<Capacity.Forecast> forecast = Optional.of(client.capacity()
+                .fit(Json.array(desired.apps()), !request.policy.strategy().equals("rolling")));
         return reported(new ReleasePreview(
                 desired.ids(), plan.changes(), differences(diff), fileDifferences(), steps, forecast, warnings(diff)));
     }
@@ -120,19 +155,6 @@ final class ReleaseRunner {
     private <T extends Event> T reported(T result) {
         caller.report(result);
         return result;
-    }
-
-    /** Empty for a master of a release that makes no forecasts, which refuses the path as unknown. */
-    private Optional<Capacity.Forecast> forecast() {
-        try {
-            return Optional.of(client.capacity()
-                    .fit(Json.array(desired.apps()), !request.policy.strategy().equals("rolling")));
-        } catch (ClientException e) {
-            if (e.status() == 403 || e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /** Runs the release. @throws DeployException unless it is live */

@@ -6,7 +6,6 @@ import io.slipway.client.Groups;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.BuildInfo;
-import io.slipway.definitions.comparison.VersionHistory;
 import io.slipway.definitions.file.Specification;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.deploy.Event;
@@ -22,8 +21,6 @@ import java.util.function.Supplier;
  * @param withoutData whether that version may lack a volume
  */
 public record Rollback(Releaser releaser, String to, boolean withoutData) {
-    /** The number of versions that the scheduler keeps. */
-    private static final int ALL = 50;
 
     public Event.Result run(Kind kind, String id) {
         if (kind == Kind.JOB) {
@@ -46,7 +43,9 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
 
     private Event.Result ofOne(Kind kind, String id) {
         App app = releaser.patiently(() -> Apps.get(releaser.client(), kind.noun(), id));
-        Json earlier = planned(() -> earlier(app));
+        Json earlier = planned(() -> releaser.client().releases().planRollback(app.id(), to, withoutData))
+                .apps()
+                .get(0);
         warn(List.of(earlier));
         return releaser.run(new Specification(earlier), List.of(), BuildInfo.of(new App(earlier).labels()));
     }
@@ -55,23 +54,6 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
         new NotUndone(releaser.client())
                 .before(earlier)
                 .forEach(line -> releaser.caller().warn(line + "."));
-    }
-
-    private Json earlier(App app) {
-        try {
-            return releaser.client()
-                    .releases()
-                    .planRollback(app.id(), to, withoutData)
-                    .apps()
-                    .get(0);
-        } catch (ClientException e) {
-            if (e.status() != 403 && e.status() != 404) {
-                throw e;
-            }
-            // Masters of 0.3.0 do not have the route.
-            return Specification.withInstancesOf(
-                    app, VersionHistory.read(releaser.client(), app, ALL).target(to));
-        }
     }
 
     private <T> T planned(Supplier<T> request) {

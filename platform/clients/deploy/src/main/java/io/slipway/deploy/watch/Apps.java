@@ -65,10 +65,6 @@ public final class Apps {
 
     /** The error for an id that no app has, with a hint. */
     public static DeployException unknown(SlipwayClient client, String id) {
-        if (client.pods().find(id).isPresent()) {
-            return new DeployException(
-                    "'" + absolute(id) + "' is a pod; this command needs an upgraded cluster for pods.");
-        }
         List<String> ids = client.apps().list().stream().map(App::id).toList();
         if (ids.stream().anyMatch(one -> one.startsWith(absolute(id) + "/"))) {
             return new DeployException(

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Passes on each warning of the cluster once: a dry run before a change has the same ones. Thread-safe. */
@@ -35,13 +34,7 @@ public final class ClusterWarnings implements Consumer<String> {
         held = texts;
         try {
             ReleasePlan plan = request.get();
-            Stream.concat(
-                            plan.codedWarnings().stream(),
-                            plan.json().get("codedWarnings").isMissing()
-                                    ? texts.stream().map(CodedWarning::ofOlderMasters)
-                                    : Stream.empty())
-                    .filter(needless)
-                    .forEach(warning -> seen.add(warning.message()));
+            plan.codedWarnings().stream().filter(needless).forEach(warning -> seen.add(warning.message()));
             return plan;
         } finally {
             held = null;

@@ -1,6 +1,5 @@
 package io.slipway.deploy.watch;
 
-import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes.Volume;
 import io.slipway.runtime.text.Format;
@@ -15,28 +14,14 @@ import java.util.stream.Stream;
 
 /**
  * Every command that deletes data passes here before it asks. It lists the volumes at stake with the age of their last
- * backups, also when the question is answered by an option.
+ * backups, also when the question is answered by an option. If the masters cannot list them, the operation ends.
  *
  * @param notes gets the lines for the user
- * @param insists whether a failure to list the volumes ends the operation
  */
-public record DataGuard(SlipwayClient client, Instant now, Consumer<String> notes, boolean insists) {
-    /** For an operation that goes on without the list if the masters cannot tell. */
-    public DataGuard(SlipwayClient client, Instant now, Consumer<String> notes) {
-        this(client, now, notes, false);
-    }
+public record DataGuard(SlipwayClient client, Instant now, Consumer<String> notes) {
     /** The volumes within a path or mounted there. */
     public List<Volume> volumes(String path) {
-        try {
-            return client.volumes().list(path, true).volumes();
-        } catch (ClientException e) {
-            if (insists) {
-                throw e;
-            } else if (e.status() != 404) { // masters of 0.1.0 have no such list
-                notes.accept("slipway: warning: cannot list the volumes: " + e.getMessage());
-            }
-            return List.of();
-        }
+        return client.volumes().list(path, true).volumes();
     }
 
     /** For {@code --wipe} of the app, pod or group with this id. Returns the volumes that stay. */
@@ -86,11 +71,11 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
                 .toList();
     }
 
-    /** Lists what the cluster loses with a node. */
-    public void losingNode(String agentId) {
-        list(
-                "The cluster loses these with the node. Their users wait until each is restored or removed:",
-                onNode(agentId));
+    /** Lists what the cluster loses with a node, and returns it. */
+    public List<Volume> losingNode(String agentId) {
+        List<Volume> lost = onNode(agentId);
+        list("The cluster loses these with the node. Their users wait until each is restored or removed:", lost);
+        return lost;
     }
 
     /** Prints nothing without volumes. */

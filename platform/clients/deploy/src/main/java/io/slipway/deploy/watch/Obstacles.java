@@ -83,7 +83,7 @@ public record Obstacles(SlipwayClient client, Instant now) {
         return text.append(app.deployments().isEmpty() ? "" : ", deploying").toString();
     }
 
-    /** The cluster's word. The tasks of pods, of jobs and of older clusters have none. */
+    /** The cluster's word. The tasks of pods and of jobs have none. */
     public static String stateOf(Task task) {
         return task.json().get("instanceState").text(stateOf(task.state(), task.healthy()));
     }

@@ -16,7 +16,7 @@ public final class OwnPaths {
         try {
             user = client.accounts().whoami();
         } catch (ClientException e) {
-            if (e.status() / 100 == 4 || e.status() == 501) {
+            if (e.status() == 403 || e.status() == 404) {
                 return List.of();
             }
             throw e;

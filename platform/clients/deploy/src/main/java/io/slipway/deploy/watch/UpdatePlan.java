@@ -43,7 +43,7 @@ final class UpdatePlan {
             return Optional.of(client.service(app.id()).plan(PLAN));
         } catch (ClientException e) {
             if (e.status() == 404) {
-                return Optional.empty(); // a master of an earlier version, or an app without volumes
+                return Optional.empty(); // an app without volumes has no such plan
             }
             throw e;
         }

@@ -1,7 +1,6 @@
 package io.slipway.deploy.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
@@ -26,7 +25,6 @@ class ClusterReleaseTest {
             new SlipwayClient(new LoopbackTransport(request -> CompletableFuture.completedFuture(answer(request)))));
     private String state = "deploying";
     private String deployments = "[]";
-    private int status = 200;
 
     private HttpResponse.Full answer(HttpRequest request) {
         if (request.path().equals("/v2/deployments")) {
@@ -37,7 +35,7 @@ class ClusterReleaseTest {
         }
         boolean back = state.startsWith("roll") || request.path().endsWith("/abort");
         return HttpResponse.json(
-                status,
+                200,
                 "{\"id\":\"r-1\",\"state\":\"" + state + "\",\"apps\":[{\"id\":\"/a\"}],\"deployments\":[\"d-1\""
                         + (back ? ",\"d-2\"" : "") + "]}");
     }
@@ -81,11 +79,5 @@ class ClusterReleaseTest {
     @Test
     void saysThatTheReleaseMayHaveStarted() {
         assertThat(release.interrupt(true)).contains("unknown whether the release has started");
-    }
-
-    @Test
-    void saysThatTheClusterIsTooOld() {
-        status = 404;
-        assertThatThrownBy(() -> interrupted(true)).hasMessageContaining("the cluster is older than this program");
     }
 }

@@ -6,7 +6,6 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
-import io.slipway.runtime.format.Since;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The lines of all masters. Changed on its event loop only; any thread can call {@link #state}. */
-@Since(level = 2, feature = "one audit log for all masters")
 final class AuditCore implements Core<AuditRecord> {
     /** 64 MiB of text. */
     private static final int BLOCKS_MAX = 256;

@@ -1,6 +1,5 @@
 package io.slipway.access.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.events.EventFile;
 import io.slipway.http.HttpHandler;
@@ -20,7 +19,6 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,13 +105,17 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
     private void tick() {
         AuditCore.State state = core.state();
         if (state.proof().isEmpty()) {
-            if (shell.isLeading() && shell.formatLevel() >= shell.firstLevel()) {
-                var unused = shell.submitNow((it, now) -> new Decision<>(
-                        List.of(new AuditRecord.Opened(context.ids().hex(32))), List.of(), true));
-            }
+            begin();
         } else if (copying.isDone()
                 && Stream.of(known, anonymous).anyMatch(file -> file.mayHaveMore(state.mark(master, file.name())))) {
             var unused = copyNext();
+        }
+    }
+
+    private void begin() {
+        if (shell.isLeading() && core.state().proof().isEmpty()) {
+            var unused = shell.submitNow((it, now) ->
+                    new Decision<>(List.of(new AuditRecord.Opened(context.ids().hex(32))), List.of(), true));
         }
     }
 
@@ -156,19 +158,9 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
         return shell.submit((it, now) -> it.copy(copied));
     }
 
-    /** Includes what this master has just written. Until an upgrade is finalized there are only its own files. */
+    /** Includes what this master has just written. */
     CompletableFuture<List<AuditLine>> read(AuditQuery query) {
-        if (core.state().proof().isEmpty()) {
-            Predicate<JsonNode> wanted = line -> query.matches(AuditLine.of(line));
-            return known.file()
-                    .read(-1, query.last(), wanted)
-                    .thenCombine(
-                            anonymous.file().read(-1, query.last(), wanted),
-                            (one, other) -> query.select(Stream.concat(one.stream(), other.stream())
-                                    .map(AuditLine::of)
-                                    .toList()));
-        }
-        return CompletableFuture.completedFuture(true)
+        return CompletableFuture.runAsync(this::begin, context.loop())
                 .thenComposeAsync(start -> copyNext(), context.loop())
                 .thenApplyAsync(done -> query.select(core.state().find(query)), Blocking.THREADS);
     }

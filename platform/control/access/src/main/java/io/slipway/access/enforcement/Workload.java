@@ -27,7 +27,7 @@ record Workload(PathId path, String kind, Origin origin, List<Wish> wishes) {
         /** A developer. */
         DEVELOPER;
 
-        /** Their releases up to 0.2.0 lack the label {@code SLIPWAY_CONFINED}. The list never grows. */
+        /** Stored apps of their releases up to 0.2.0 lack the label {@code SLIPWAY_CONFINED}. The list never grows. */
         private static final Set<String> BUNDLED = Set.of(
                 "cassandra",
                 "edge",

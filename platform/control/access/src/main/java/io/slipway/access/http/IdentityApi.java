@@ -53,7 +53,7 @@ record IdentityApi(Directory directory, Tokens tokens) {
                 .orElseThrow(() -> new AuthError(
                         404,
                         AuthError.Code.ERR_NOT_FOUND,
-                        "there is no key for the tokens of tasks yet; it needs an upgrade that is finalized"));
+                        "there is no key for the tokens of tasks yet; try again in a moment"));
     }
 
     private static HttpResponse describe(IdentityKeys keys) {

@@ -1,6 +1,5 @@
 package io.slipway.access.permissions;
 
-import io.slipway.runtime.format.Since;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,7 +15,6 @@ public enum Role {
     /** Can read the state of the cluster, and the files of the tasks of apps below a path. */
     VIEWER(false),
     /** A developer of a team who also manages its members, CI accounts and receivers, and reads its audit lines. */
-    @Since(level = 3, feature = "an owner of a team")
     OWNER(false);
 
     private final boolean wholeCluster;

@@ -6,11 +6,9 @@ import io.slipway.json.JsonForms;
 import io.slipway.json.StoredCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import java.util.List;
 
 /** The policies in the log. Changed on its event loop only; any thread can read the {@link #state}. */
-@Since(level = 2, feature = "a policy")
 final class PolicyCore implements Core<PolicyRecord> {
     private static final StoredCodec CODEC = new StoredCodec(
                     new JsonCodec(

@@ -1,6 +1,5 @@
 package io.slipway.access.policy;
 
-import io.slipway.runtime.format.Since;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,15 +24,10 @@ public enum Power {
     UNLIMITED("mem", "to use far more than its booked"),
     PRIORITY("500", "the priority"),
     NO_PRIORITY("", "to run without a priority"),
-    @Since(level = 3, feature = "the power cluster-origin")
     CLUSTER_ORIGIN("", "to show pages at the address of the cluster's API"),
-    @Since(level = 3, feature = "the power protected")
     PROTECTED("50", "to protect this percentage of its instances:"),
-    @Since(level = 3, feature = "the power build-images")
     BUILD_IMAGES("", "to build images, with further user ids"),
-    @Since(level = 4, feature = "the power preview-secret")
     PREVIEW_SECRET("shop/shared/api-key", "to read in a preview the secret"),
-    @Since(level = 4, feature = "the power preview-powers")
     PREVIEW_POWERS("", "a power of its team in a preview");
 
     private final String example;

@@ -1,6 +1,5 @@
 package io.slipway.access.secrets;
 
-import io.slipway.runtime.format.Since;
 import java.util.Optional;
 
 /** A change of the secret store, as written to the log. */
@@ -8,15 +7,9 @@ sealed interface SecretRecord {
     /**
      * A secret was created or has a new value.
      *
-     * @param as its version; empty at a format level without versions; the value before it is lost then
+     * @param as its version; empty in records of format level 1; the value before it is lost then
      */
-    record Put(
-            String path,
-            String value,
-
-            @Since(level = SecretVersion.LEVEL, feature = "versions of a secret")
-            Optional<SecretVersion> as)
-            implements SecretRecord {
+    record Put(String path, String value, Optional<SecretVersion> as) implements SecretRecord {
 
         Put(String path, String value) {
             this(path, value, Optional.empty());

@@ -12,9 +12,6 @@ import java.util.Optional;
  */
 record SecretVersion(int number, Optional<Instant> created, Optional<Integer> restores) {
 
-    /** The first format level with versions. */
-    static final int LEVEL = 2;
-
     /** That of a value from before that level. */
     static final SecretVersion UNDATED = new SecretVersion(1, Optional.empty(), Optional.empty());
 

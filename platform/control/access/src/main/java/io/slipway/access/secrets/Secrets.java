@@ -13,7 +13,6 @@ import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.metrics.Meter;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,14 +123,16 @@ public final class Secrets {
         return submit(
                 "secret-created",
                 path,
-                (state, now) -> versioned(state.reviewed(state.create(path, value), review), now));
+                (state, now) ->
+                        state.versioned(state.reviewed(state.create(path, value), review), now, Optional.empty()));
     }
 
     CompletableFuture<Boolean> change(String path, String value, ChangeReview review) {
         return submit(
                 "secret-changed",
                 path,
-                (state, now) -> versioned(state.reviewed(state.change(path, value), review), now));
+                (state, now) ->
+                        state.versioned(state.reviewed(state.change(path, value), review), now, Optional.empty()));
     }
 
     /** @param version empty for the one before the current value */
@@ -148,11 +149,6 @@ public final class Secrets {
 
     CompletableFuture<Boolean> remove(String path) {
         return submit("secret-deleted", path, (state, now) -> state.remove(path));
-    }
-
-    private Decision<SecretRecord, Void, Boolean> versioned(
-            Decision<SecretRecord, Void, Boolean> decision, Instant now) {
-        return shell.formatLevel() < SecretVersion.LEVEL ? decision : core.versioned(decision, now, Optional.empty());
     }
 
     private CompletableFuture<Boolean> submit(

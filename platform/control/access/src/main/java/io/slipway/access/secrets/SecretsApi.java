@@ -15,7 +15,6 @@ import io.slipway.http.paths.Target;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.ChangeReview;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -87,10 +86,10 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                             change(api.secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))),
             Route.of("deleteSecret", "DELETE", ONE, Need.SECRET, "Deletes a secret.")
                     .about(PATH)
-                    .query(Parameter.flag("force", "Whether a secret in use is deleted."))
+                    .query(Parameter.flag("force", "Whether a secret in use is deleted. Otherwise it gets 409."))
                     .returns(204)
                     .by((api, request, path) -> remove(api.secrets, api.users, path.get("path"), request)
-                            .thenApply(warnings -> HttpResponse.empty(204).withWarnings(warnings))));
+                            .thenApply(done -> HttpResponse.empty(204))));
 
     private static Target unlessListed(Target target) {
         return (request, path) -> flag(request, "list") ? List.of() : target.paths(request, path);
@@ -153,38 +152,27 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
         return Integer.parseInt(text);
     }
 
-    /** Returns warnings. */
-    private static CompletableFuture<List<String>> remove(
+    private static CompletableFuture<?> remove(
             Secrets secrets, SecretUser.Finder users, String path, HttpRequest request) {
         if (flag(request, "force") || secrets.find(path).isEmpty()) {
-            return secrets.remove(path).thenApply(done -> List.of());
+            return secrets.remove(path);
         }
         return details(secrets, users, List.of(path), request).thenCompose(found -> {
             List<String> names = found.get(0).users.stream()
                     .filter(SecretUser::required)
                     .map(SecretUser::inWords)
                     .toList();
-            if (names.isEmpty()) {
-                return secrets.remove(path).thenApply(done -> List.of());
-            }
-            String need = "the secret '" + path + "' is needed by "
-                    + names.stream().limit(NAMED_USERS).collect(Collectors.joining(", "))
-                    + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "");
-            if (expectsRefusal(request)) {
+            if (!names.isEmpty()) {
                 throw new AuthError(
                         409,
                         AuthError.Code.ERR_SECRET_IN_USE,
-                        need + "; remove it there first, or delete it anyway with --force (?force=true)");
+                        "the secret '" + path + "' is needed by "
+                                + names.stream().limit(NAMED_USERS).collect(Collectors.joining(", "))
+                                + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "")
+                                + "; remove it there first, or delete it anyway with --force (?force=true)");
             }
-            return secrets.remove(path)
-                    .thenApply(done -> List.of(need + "; it is deleted, and new tasks fail until it exists again"));
+            return secrets.remove(path);
         });
-    }
-
-    /** Slipway's clients since 0.2.0 rely on it instead of asking the user. Others may not know {@code force}. */
-    private static boolean expectsRefusal(HttpRequest request) {
-        return request.query().first("force").isPresent()
-                || request.headers().first(Additions.HEADER).isPresent();
     }
 
     private static HttpResponse read(Secrets secrets, String path, HttpRequest request) {

@@ -136,8 +136,7 @@ public final class TokenExchange {
         }
         return previews.orElseThrow().othersAt(path).thenAccept(others -> {
             if (!others.isEmpty()) {
-                throw forbidden(path + " is in use, and is no preview that is apart from its team; choose another"
-                        + " path, or remove a preview of an earlier release with 'slipway preview remove'");
+                throw forbidden(path + " is in use, and is no preview; choose another path");
             }
         });
     }

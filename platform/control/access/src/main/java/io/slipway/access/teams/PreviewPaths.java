@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 public interface PreviewPaths {
 
     /** Their paths, as this master knows them. The set is replaced when it changes. */
-    Set<PathId> apart();
+    Set<PathId> paths();
 
     /** Whether that is the state of the whole log. */
     boolean isCurrent();

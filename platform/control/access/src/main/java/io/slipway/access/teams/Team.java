@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.permissions.Role;
 import io.slipway.marathonapi.NetworkName;
 import io.slipway.marathonapi.PathId;
-import io.slipway.runtime.format.Since;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -25,14 +24,11 @@ public record Team(
         List<Member> groups,
         List<Reserved> names,
 
-        @Since(level = 3, feature = "a pool of nodes for a team")
         Optional<Pool> pool,
 
-        @Since(level = 3, feature = "hosts for the receivers of a team") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<String> receiverHosts,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> receiverHosts,
 
-        @Since(level = 3, feature = "counting the real use of disk") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean countsDisk) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean countsDisk) {
     public Team {
         receiverHosts = receiverHosts.stream().distinct().sorted().toList();
         groups = groups.stream().sorted(Comparator.comparing(Member::name)).toList();

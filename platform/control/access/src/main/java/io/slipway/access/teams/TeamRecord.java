@@ -1,6 +1,5 @@
 package io.slipway.access.teams;
 
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,9 +12,5 @@ sealed interface TeamRecord {
     record UserAssigned(String name, UnixUser user) implements TeamRecord {}
 
     /** A team was removed, and its Unix user is never used again. */
-    record Removed(
-            String name,
-
-            @Since(level = 3, feature = "closing the past of a removed team")
-            Optional<Instant> at) implements TeamRecord {}
+    record Removed(String name, Optional<Instant> at) implements TeamRecord {}
 }

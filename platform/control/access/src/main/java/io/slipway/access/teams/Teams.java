@@ -3,7 +3,6 @@ package io.slipway.access.teams;
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
-import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
@@ -15,8 +14,6 @@ import java.util.concurrent.CompletableFuture;
 public final class Teams {
     /** Reads and writes the types of this package. */
     public static final JsonCodec JSON = TeamsCore.JSON;
-
-    private static final int LEVEL = 3;
 
     private final TeamsCore core = new TeamsCore();
     private final Shell<TeamsCore, TeamRecord, Void> shell;
@@ -38,7 +35,7 @@ public final class Teams {
 
     /** The teams in this master's state. */
     public TeamsView view() {
-        return previews.map(known -> core.view().withPreviews(known.apart())).orElseGet(core::view);
+        return previews.map(known -> core.view().withPreviews(known.paths())).orElseGet(core::view);
     }
 
     /** Sets where previews come from. Their component starts later. */
@@ -72,19 +69,7 @@ public final class Teams {
 
     /** Forgets a team and what others share with it, and retires its Unix user. */
     public CompletableFuture<String> remove(String name) {
-        return shell.submit((state, now) -> state.remove(name, Optional.of(now).filter(any -> isFinalized())));
-    }
-
-    /** Returns whether the log has the format level of owners, pools and the times of removals. */
-    public boolean isFinalized() {
-        return shell.formatLevel() >= LEVEL;
-    }
-
-    /** @throws FormatLevelException unless the log {@link #isFinalized} */
-    public void requireFinalized(String feature) {
-        if (!isFinalized()) {
-            throw new FormatLevelException(feature, LEVEL, shell.formatLevel());
-        }
+        return shell.submit((state, now) -> state.remove(name, now));
     }
 
     /** Returns whether the {@link #view} is that of the whole log. Other components may lead a moment earlier. */

@@ -11,7 +11,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.collections.PersistentMap;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The state of teams and of their Unix users. Changed on its event loop only; any thread can call {@link #view}. */
-@Since(level = 2, feature = "a team")
 final class TeamsCore implements Core<TeamRecord> {
     static final JsonCodec JSON = new JsonCodec(
             JsonForms.text(PathId.class, PathId::parse),
@@ -80,7 +78,7 @@ final class TeamsCore implements Core<TeamRecord> {
     }
 
     /** Also ends what other teams share with it. */
-    Decision<TeamRecord, Void, String> remove(String name, Optional<Instant> at) {
+    Decision<TeamRecord, Void, String> remove(String name, Instant at) {
         List<TeamRecord> records = new ArrayList<>();
         for (Team other : view.all()) {
             List<Team.Reserved> names = other.names().stream()
@@ -91,7 +89,7 @@ final class TeamsCore implements Core<TeamRecord> {
         if (view.users().containsKey(TeamsView.previewsOf(name))) {
             records.add(new TeamRecord.Removed(TeamsView.previewsOf(name), Optional.empty()));
         }
-        records.add(new TeamRecord.Removed(name, at));
+        records.add(new TeamRecord.Removed(name, Optional.of(at)));
         return new Decision<>(records, List.of(), name);
     }
 

@@ -81,27 +81,14 @@ record TeamChange(
                 remove.map(any -> allowed)));
     }
 
-    /** Returns whether it needs the format level of owners and pools. */
-    boolean needsFinalized() {
-        return !accounts.isEmpty()
-                || !receiverHosts.isEmpty()
-                || !pool.orElse("").isEmpty()
-                || countsDisk.orElse(false)
-                || Stream.concat(members.stream(), groups.stream()).anyMatch(one -> one.role() == Role.OWNER);
-    }
-
-    /**
-     * @param countsByDefault whether the real use of a new team's disk counts
-     * @throws ApiError if the result is not valid, or collides with another team
-     */
-    Team applyTo(String name, TeamsView teams, boolean countsByDefault) {
+    /** @throws ApiError if the result is not valid, or collides with another team */
+    Team applyTo(String name, TeamsView teams) {
         require(
                 name.length() <= DnsLabels.MAX && NAME.matcher(name).matches(),
                 "team '" + name + "': expected the name of a top-level group, such as shop: up to " + DnsLabels.MAX
                         + " lower-case letters and digits, with - or . between them");
         Team old = teams.teams()
-                .getOrDefault(
-                        name, new Team(name, "", List.of(), List.of(), Optional.empty(), List.of(), countsByDefault));
+                .getOrDefault(name, new Team(name, "", List.of(), List.of(), Optional.empty(), List.of(), true));
         Map<String, Team.Member> byName = new HashMap<>();
         old.groups().forEach(group -> byName.put(group.name(), group));
         removal().groups().forEach(byName::remove);

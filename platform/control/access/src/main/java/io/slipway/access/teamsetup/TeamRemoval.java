@@ -47,10 +47,7 @@ record TeamRemoval(TeamParts parts, Team team, boolean wipe) {
         if (!data.foreign().isEmpty()) {
             stays.add("Data in host paths and external volumes stays: " + TeamSetup.listed(data.foreign()) + ".");
         }
-        if (!parts.teams().isFinalized()) {
-            stays.add("A later team of this name can read its earlier definitions, events, charts and audit lines,"
-                    + " because the upgrade of this cluster is not finalized.");
-        } else if (parts.policies().state().hidesDefinitions()) {
+        if (parts.policies().state().hidesDefinitions()) {
             stays.add("Its events, charts and audit lines stay until they expire. A later team does not see them.");
         } else {
             stays.add("Its events and charts stay until they expire. Everybody sees them,"

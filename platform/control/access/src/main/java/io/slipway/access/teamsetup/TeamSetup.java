@@ -47,7 +47,7 @@ final class TeamSetup {
             owner.ifPresent(who -> authorize(who, name, change));
             TeamsView teams = parts.teams().view();
             Team old = mayCreate ? teams.teams().get(name) : parts.existing(name);
-            Team team = change.applyTo(name, teams, parts.teams().isFinalized());
+            Team team = change.applyTo(name, teams);
             check(team, change, present, owner.isPresent());
             if (!force && change.pool().isPresent()) {
                 PoolReport.of(team, present, teams).ifPresent(PoolReport::requireNodes);
@@ -58,7 +58,7 @@ final class TeamSetup {
             TeamCluster.Quota had = present.quotas().apply(name);
             TeamCluster.Quota quota = change.applyTo(had);
             return (old == null && !force ? parts.checkWorkloads().apply(team.path()) : done())
-                    .thenCompose(any -> parts.teams().assignUser(team.path())) // fails before an upgrade is finalized
+                    .thenCompose(any -> parts.teams().assignUser(team.path()))
                     .thenCompose(any -> quota.equals(had) ? done() : cluster.setQuota(name, quota, force))
                     .thenCompose(any -> cluster.enforceRole(team.path()))
                     .thenCompose(any -> parts.teams().put(team))
@@ -92,9 +92,6 @@ final class TeamSetup {
     }
 
     private void check(Team team, TeamChange change, TeamCluster.Inventory present, boolean byOwner) {
-        if (change.needsFinalized()) {
-            parts.teams().requireFinalized("a team with owners, CI accounts, a pool or counted disk");
-        }
         parts.members().check(team, change.members(), byOwner);
         new TeamAccounts(parts, team).check(change.accounts());
         if (present.root().runSpec(team.path()).isPresent()) {

@@ -46,7 +46,7 @@ public final class Accounts {
         return Collections.unmodifiableMap(trusts);
     }
 
-    /** Empty until a master has led with format level 4. */
+    /** Empty until the first leader has created them. */
     public Optional<IdentityKeys> identity() {
         return identity;
     }

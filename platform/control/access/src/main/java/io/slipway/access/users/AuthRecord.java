@@ -1,7 +1,6 @@
 package io.slipway.access.users;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 
 /** A change of users, tokens or keys, as written to the log. */
@@ -16,23 +15,18 @@ public sealed interface AuthRecord {
     record UserRemoved(String uid) implements AuthRecord {}
 
     /** Single sign-on was set up or changed. */
-    @Since(level = 2, feature = "single sign-on")
     record ProviderSet(Provider provider) implements AuthRecord {}
 
     /** Single sign-on was turned off. */
-    @Since(level = 2, feature = "single sign-on")
     record ProviderRemoved() implements AuthRecord {}
 
     /** A trust was created or changed. */
-    @Since(level = 4, feature = "trusting an issuer")
     record TrustSet(Trust trust) implements AuthRecord {}
 
     /** A trust was removed. */
-    @Since(level = 4, feature = "trusting an issuer")
     record TrustRemoved(String name) implements AuthRecord {}
 
     /** The keys for the tokens of tasks were created or changed. */
-    @Since(level = 4, feature = "the identity of tasks")
     record IdentitySet(IdentityKeys identity) implements AuthRecord {}
 
     /** An API token was created or used. */

@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class Directory {
     private static final Logger LOG = LoggerFactory.getLogger(Directory.class);
     private static final Duration KEY_CHECK_PERIOD = Duration.ofHours(1);
-    private static final int LEVEL_OF_IDENTITY = 4;
 
     private final Shell<AuthCore, AuthRecord, Void> shell;
     private final AuthCore core = new AuthCore();
@@ -265,18 +264,15 @@ public final class Directory {
     }
 
     /**
-     * Lets the leader create the key for the tokens of tasks as soon as the log can have it. It is never replaced by
-     * age, because others may have a copy of the public one.
+     * Lets the leader create the key for the tokens of tasks. It is never replaced by age, because others may
+     * have a copy of the public one.
      *
      * @param frontDoor the URL of this master, for the first issuer
      */
     public void provideIdentity(Supplier<String> frontDoor) {
         AtomicBoolean busy = new AtomicBoolean();
         EventLoop.Timer unused = loop.every(Duration.ofSeconds(1), () -> {
-            if (leads
-                    && accounts().identity().isEmpty()
-                    && shell.formatLevel() >= LEVEL_OF_IDENTITY
-                    && busy.compareAndSet(false, true)) {
+            if (leads && accounts().identity().isEmpty() && busy.compareAndSet(false, true)) {
                 var unusedKeys = identify(Optional.of(frontDoor.get() + IdentityKeys.PATH), true)
                         .whenComplete((done, failure) -> busy.set(false));
             }

@@ -3,7 +3,6 @@ package io.slipway.access.users;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.access.permissions.Grant;
 import io.slipway.marathonapi.PathId;
-import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -48,8 +47,7 @@ public record Provider(
             String name,
             String groups,
 
-            @Since(level = 3, feature = "parameters of single sign-on") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            Map<String, String> parameters) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters) {
         public ClaimNames {
             scopes = List.copyOf(scopes);
             parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));

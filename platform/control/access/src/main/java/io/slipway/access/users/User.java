@@ -3,7 +3,6 @@ package io.slipway.access.users;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public record User(
         String stamp,
         Instant created,
         List<Grant> grants,
-        @Since(level = 2, feature = "single sign-on") Optional<RemoteAccount> remote) {
+        Optional<RemoteAccount> remote) {
     private static final Pattern UID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@+-]{0,95}");
     private static final int DESCRIPTION_MAX = 500;
 

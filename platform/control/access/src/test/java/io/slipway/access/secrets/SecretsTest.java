@@ -196,17 +196,14 @@ class SecretsTest {
     }
 
     @Test
-    void aClientThatDoesNotKnowForceIsOnlyWarned() {
+    void everyClientIsRefusedWithoutForce() {
         ask("PUT", "db", "one");
         users = Map.of("db", List.of(new SecretUser("app", "/db", true, 1, 0)));
         HttpRequest delete = HttpRequest.json("DELETE", STORE + "/db", "");
+        assertThat(ask(delete).status()).isEqualTo(409);
         assertThat(ask(delete.withHeaders(Headers.of("X-Slipway-Fields", "all")))
                         .status())
                 .isEqualTo(409);
-        assertThat(ask(delete).headers().all("X-Slipway-Warning"))
-                .singleElement()
-                .asString()
-                .contains("needed by app /db");
-        assertThat(ask("GET", "db", "").status()).isEqualTo(404);
+        assertThat(ask("GET", "db", "").status()).isEqualTo(200);
     }
 }

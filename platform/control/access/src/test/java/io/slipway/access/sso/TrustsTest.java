@@ -63,7 +63,7 @@ class TrustsTest {
         door.auth.connect(
                 new PreviewPaths() {
                     @Override
-                    public Set<PathId> apart() {
+                    public Set<PathId> paths() {
                         return Set.of();
                     }
 

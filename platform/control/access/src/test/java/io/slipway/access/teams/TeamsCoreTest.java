@@ -6,7 +6,6 @@ import io.slipway.access.permissions.Role;
 import io.slipway.marathonapi.NetworkName;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +19,7 @@ class TeamsCoreTest {
                 .records()
                 .forEach(core::apply);
         core.assignUser("shop").records().forEach(core::apply);
-        core.remove("shop", Optional.of(Instant.EPOCH)).records().forEach(core::apply);
+        core.remove("shop", Instant.EPOCH).records().forEach(core::apply);
         TeamsCore restored = new TeamsCore();
         restored.restore(core.snapshot());
         assertThat(restored.view()).isEqualTo(core.view());

@@ -4,7 +4,6 @@ import io.slipway.http.HttpError;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
 import java.time.Instant;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
  * <p>Alerts are the difference between the present problems and those that a receiver knows of. So whatever holds them
  * back, a silence or a full outbox, the receiver is up to date afterwards.
  */
-@Since(level = 2, feature = "sending alerts")
 public final class AlertsCore implements Core<AlertRecord> {
     /** For one receiver. */
     public static final int WAITING_MAX = 2_000;

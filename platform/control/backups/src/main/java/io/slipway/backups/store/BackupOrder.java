@@ -88,7 +88,7 @@ public final class BackupOrder {
                 .orElse(inLog);
     }
 
-    /** Empty for a backup of a cluster that was not finalized. */
+    /** Empty for a backup from before format level 3. */
     public Optional<Position> position(StoredBackup backup) {
         return Optional.ofNullable(positions.get(backup.name()));
     }

@@ -26,7 +26,7 @@ public record StoredEpochs(BackupStore store) {
     /**
      * Tells a master the epochs of its lineage, and adds its own. Blocks.
      *
-     * @return its epoch; empty if its cluster is not finalized
+     * @return its epoch; empty if it is from before format level 3
      * @throws BackupException if a later epoch has replaced the master, or the location fails
      */
     public Optional<Epoch> exchange(Epochs master) {

@@ -3,6 +3,7 @@ package io.slipway.backups.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogChannel;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
@@ -82,7 +83,7 @@ class EncryptedLogTest {
     private Running start(RaftLogConfig config) {
         ThreadEventLoop loop = new ThreadEventLoop(config.self(), Clock.system(), ThreadEventLoop.DEFAULT_MAILBOX);
         RaftLog log = new RaftLog(withKeys(config));
-        log.keepFormatLevel(loop);
+        log.keepFormatLevel(loop, FormatLevel.OLDEST, folder.resolve("backups"));
         Running started = new Running(log, new ListComponent("list", loop, log), loop);
         running.put(config.self(), started);
         log.start();

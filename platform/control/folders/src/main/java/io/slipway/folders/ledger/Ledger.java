@@ -61,12 +61,9 @@ public record Ledger(Map<FolderId, Folder> folders) {
         return folders.values().stream().filter(folder -> folder.preview().isPresent());
     }
 
-    /** The paths of the previews that are apart from their teams. */
-    public Set<PathId> apart() {
-        return previews()
-                .filter(folder -> folder.preview().orElseThrow().apart())
-                .map(folder -> folder.id().group())
-                .collect(Collectors.toUnmodifiableSet());
+    /** Their paths. */
+    public Set<PathId> previewPaths() {
+        return previews().map(folder -> folder.id().group()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Begins the removal of a preview. @throws ApiError if the folder is none */

@@ -6,7 +6,6 @@ import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
-import io.slipway.runtime.format.Since;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.function.ToDoubleFunction;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * @param cpus the most that its apps and pods may book
  * @param mem the same in MiB
  * @param removing whether its removal has begun, which cannot be undone
- * @param apart whether it has another user than its team. Those from before format level 4 keep the team's
+ * @param apart only stored, for release 0.4.0: it gives a preview without this the user and the rights of its team
  */
 public record Preview(
         Instant expires,
@@ -26,9 +25,7 @@ public record Preview(
         double mem,
         boolean removing,
 
-        @Since(level = 4, feature = "a preview that is apart from its team")
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean apart) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean apart) {
     private static final double ROUNDING = 1e-6;
 
     /** @throws ApiError 403 if a change takes the workloads at a path further above the limits */

@@ -11,10 +11,8 @@ import java.util.Optional;
  * Decides about one {@link FolderChange}.
  *
  * @param stamp of the request
- * @param separates whether a new preview is apart from its team
  */
-public record Recording(
-        Ledger ledger, FolderId id, FolderChange change, Stamp stamp, Contents contents, boolean separates) {
+public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp stamp, Contents contents) {
     /** For all folders of one top-level path. */
     static final long BYTES_MAX = 16 << 20;
 
@@ -90,8 +88,7 @@ public record Recording(
             if (old.isEmpty()) {
                 checkNew(terms);
             }
-            boolean apart = old.flatMap(Folder::preview).map(Preview::apart).orElse(separates);
-            return new Preview(stamp.time().plusSeconds(terms.seconds()), terms.cpus(), terms.mem(), false, apart);
+            return new Preview(stamp.time().plusSeconds(terms.seconds()), terms.cpus(), terms.mem(), false, true);
         });
     }
 

@@ -1,6 +1,5 @@
 package io.slipway.folders.ledger;
 
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,10 +10,4 @@ import java.util.Optional;
  * @param repository whose builds apply the folder
  */
 public record Stamp(
-        Instant time,
-        String user,
-        Optional<String> commit,
-        Optional<String> buildUrl,
-
-        @Since(level = 4, feature = "a folder that belongs to a repository")
-        Optional<String> repository) {}
+        Instant time, String user, Optional<String> commit, Optional<String> buildUrl, Optional<String> repository) {}

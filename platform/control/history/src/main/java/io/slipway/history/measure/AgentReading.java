@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One answer of an agent's {@code /monitor/statistics}. Agents of 0.1.0 say nothing about their machine. */
+/** One answer of an agent's {@code /monitor/statistics}. Not every agent can measure its machine. */
 public record AgentReading(
         Map<String, Statistics> tasks, @Nullable Machine machine) {
     /** @param timestamp in seconds, by the agent's clock */

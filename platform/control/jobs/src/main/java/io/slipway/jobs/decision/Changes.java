@@ -27,12 +27,10 @@ public final class Changes {
     private final List<Effect> effects = new ArrayList<>();
     private final Instant now;
     private final Ids ids;
-    private final int formatLevel;
     private JobsState state;
 
     /** Starts with {@code state}. */
-    public Changes(JobsState state, Instant now, Ids ids, int formatLevel) {
-        this.formatLevel = formatLevel;
+    public Changes(JobsState state, Instant now, Ids ids) {
         this.state = state;
         this.now = now;
         this.ids = ids;
@@ -46,10 +44,6 @@ public final class Changes {
     /** The time of the decision. */
     public Instant now() {
         return now;
-    }
-
-    int formatLevel() {
-        return formatLevel;
     }
 
     Optional<JobEntry> job(String id) {

@@ -63,9 +63,7 @@ final class Runs {
         changes.put(ended);
         changes.effect(new Effect.Ended(ended));
         if (outcome == Run.Outcome.SUCCESS) {
-            Run.Interval interval = changes.formatLevel() < Run.Interval.LEVEL
-                    ? null
-                    : run.interval().orElse(null);
+            Run.Interval interval = run.interval().orElse(null);
             for (JobEntry child : changes.state().dependents(run.job())) {
                 if (Dependencies.areMet(child.job().dependencies(), child.succeeded())) {
                     Run unused = start(

@@ -3,7 +3,6 @@ package io.slipway.jobs.definition;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.marathonapi.PathId;
-import io.slipway.runtime.format.Since;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ public record Job(
         List<String> dependencies,
         RunTemplate run,
 
-        @Since(level = 2, feature = "a concurrency policy of a job")
         Schedule.@Nullable Overlap overlap) {
     /** The longest id. It is part of the name of the sandbox. */
     public static final int ID_LENGTH_MAX = 100;

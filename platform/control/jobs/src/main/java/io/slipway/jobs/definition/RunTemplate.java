@@ -1,10 +1,8 @@
 package io.slipway.jobs.definition;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.Scheduling;
 import io.slipway.marathonapi.TaskAdditions;
-import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +17,8 @@ import java.util.Optional;
  * @param timeoutSeconds how long a task may take, as in the tree; 0 for any time
  */
 public record RunTemplate(
-        ObjectNode json,
-        Scheduling scheduling,
-        TaskAdditions added,
-        @Since(level = 2, feature = "a time limit of a job") int timeoutSeconds,
+        ObjectNode json, Scheduling scheduling, TaskAdditions added, int timeoutSeconds, boolean hasNamedVolumes) {
 
-        @Since(level = NamedVolume.LEVEL, feature = "a named volume")
-        boolean hasNamedVolumes) {
     /** Copies the tree. */
     public RunTemplate {
         json = json.deepCopy();

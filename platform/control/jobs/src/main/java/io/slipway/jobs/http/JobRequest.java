@@ -36,9 +36,7 @@ final class JobRequest {
     JobRequest(HttpRequest request) {
         this.body = ParsedBody.take(request, JsonNode.class, AppRequests::parse);
         this.forMetronome = request.attached(ForMetronome.class).isPresent();
-        // The command and the Java client of 0.1.0 can only be told by their HTTP library and their path.
-        this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE
-                || (!forMetronome && Additions.Client.isJava(request.headers()::first));
+        this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE;
     }
 
     /** The warnings about what has been read. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +33,7 @@ public record Attempt(
         @JsonProperty("since") Instant stateSince,
         String message,
 
-        @Since(level = 2, feature = "preempting a job") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean preempted) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean preempted) {
     /** A task that is being launched. */
     public static Attempt launched(TaskId taskId, AgentId agentId, String host, Instant now) {
         return new Attempt(taskId, agentId, host, now, null, null, TaskState.TASK_STAGING, now, "", false);

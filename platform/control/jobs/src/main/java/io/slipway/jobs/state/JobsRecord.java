@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.mesosapi.FrameworkId;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +35,5 @@ public sealed interface JobsRecord {
     record RunPut(Run run) implements JobsRecord {}
 
     /** The history of a job keeps only so many of its latest runs of each outcome. */
-    @Since(level = 2, feature = "the budget for the history of jobs")
     record HistoryCut(String job, int successful, int failed, int skipped) implements JobsRecord {}
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.runtime.codes.FixedWording;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,16 +40,11 @@ public record Run(
         @Nullable String stopping,
         @Nullable End end,
 
-        @Since(level = Interval.LEVEL, feature = "a run for an interval") @Nullable
-        Interval given,
+        @Nullable Interval given,
 
-        @Since(level = 2, feature = "a run with variables") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        Map<String, String> env) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> env) {
     /** The time whose data a run works on. */
-    public record Interval(Instant start, Instant end) {
-        /** The format level from which on runs have one of their own. */
-        public static final int LEVEL = 2;
-    }
+    public record Interval(Instant start, Instant end) {}
 
     /**
      * The nominal time of a run.

@@ -85,7 +85,7 @@ class LaunchesTest {
         run.putArray("artifacts").addObject().put("uri", "gopher://a/b");
         Job broken = new Job("broken", "", Map.of(), List.of(), new RunTemplate(run));
         JobsState state = with(with(JobsState.EMPTY, good), broken);
-        Changes changes = new Changes(state, NOON, new Ids(new Random(1)), 2);
+        Changes changes = new Changes(state, NOON, new Ids(new Random(1)));
 
         Launches.launch(
                 changes,
@@ -117,7 +117,7 @@ class LaunchesTest {
         Run running = Run.created("j", "r0", null, NOON, NOON)
                 .with(Attempt.launched(new TaskId("j_r0.1"), new AgentId("agent-1"), "node-1", NOON));
         Changes changes = new Changes(
-                with(JobsState.EMPTY, job).apply(new JobsRecord.RunPut(running)), NOON, new Ids(new Random(1)), 2);
+                with(JobsState.EMPTY, job).apply(new JobsRecord.RunPut(running)), NOON, new Ids(new Random(1)));
 
         Launches.launch(
                 changes,

@@ -86,21 +86,15 @@ class JobRequestTest {
     }
 
     @Test
-    void theCommandWithoutTheHeaderHasTheMeaningOfUnix() {
-        assertThat(send(JAVA, "POST", SCHEDULES, MONTHLY).path("dayFields").asText())
-                .isEqualTo("EITHER");
+    void aJavaProgramWithoutTheHeaderHasTheMeaningOfMetronome() {
+        assertFirstMondays(send(JAVA, "POST", SCHEDULES, MONTHLY));
     }
 
     @Test
-    void aJavaClientAtMetronomesPathHasTheMeaningOfMetronome() {
-        assertFirstMondays(send(JAVA, "POST", "/service/metronome" + SCHEDULES, MONTHLY));
-    }
-
-    @Test
-    void theCommandWithoutTheHeaderRemovesWhatItLeavesOut() {
+    void aJavaProgramWithoutTheHeaderKeepsWhatItLeavesOut() {
         send(JAVA, "POST", "/v1/jobs", "{'id':'b','dependencies':[{'id':'a'}],'run':{'cmd':'true'}}");
         assertThat(send(JAVA, "PUT", "/v0/scheduled-jobs/b", "{'run':{'cmd':'true'}}")
                         .path("dependencies"))
-                .isEmpty();
+                .hasSize(1);
     }
 }

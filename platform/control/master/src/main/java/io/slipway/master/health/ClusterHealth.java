@@ -9,6 +9,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.master.http.MasterAccess;
+import io.slipway.master.view.AgentVersions;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
@@ -226,7 +227,8 @@ public final class ClusterHealth {
     }
 
     private static NodeHealth absent(@Nullable AgentId id, AgentInfo info, String why) {
-        return node(id, info, List.of(NodeHealth.down(AGENT, "agent " + info.hostname() + " " + why, LOOK)), false);
+        String cause = AgentVersions.tooOld(info).orElse("agent " + info.hostname() + " " + why);
+        return node(id, info, List.of(NodeHealth.down(AGENT, cause, LOOK)), false);
     }
 
     private static NodeHealth node(@Nullable AgentId id, AgentInfo info, List<UnitHealth> units, boolean answered) {

@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 public record AgentTerms(Attributes attributes, boolean isPublic) {
     /** The attributes that agents detect. Only the machine knows them. */
     private static final Set<String> DETECTED = Stream.concat(
-                    Stream.of(AgentFeature.values()).map(AgentFeature::attribute),
+                    Stream.concat(
+                            Stream.of(AgentFeature.values()).map(AgentFeature::attribute),
+                            AgentFeature.OF_ALL.stream()),
                     Stream.of(
                             TaskInfo.JDK_ATTRIBUTE,
                             TaskInfo.JDK_FETCH_ATTRIBUTE,

@@ -1,6 +1,5 @@
 package io.slipway.master.journal;
 
-import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +34,7 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
             int maxParallel,
             Duration spent,
 
-            @Since(level = Drain.FINISH_LEVEL, feature = "a drain that waits for builds and jobs") @Nullable
-            Duration finishLimit) {
-        /** The first format level that stores {@code finishLimit}. */
-        public static final int FINISH_LEVEL = 4;
-
+            @Nullable Duration finishLimit) {
         /** The default of {@code maxParallel}. */
         public static final int DEFAULT_MAX_PARALLEL = 4;
 
@@ -75,11 +70,6 @@ public record Deactivation(@Nullable Drain drain, boolean drained) {
         /** Returns a copy with the time that has passed. */
         public Drain withSpent(Duration passed) {
             return new Drain(since, maxGrace, markGone, deadline, maxParallel, passed, finishLimit);
-        }
-
-        /** Returns a copy with this limit. */
-        public Drain withFinishLimit(@Nullable Duration limit) {
-            return new Drain(since, maxGrace, markGone, deadline, maxParallel, spent, limit);
         }
     }
 }

@@ -36,7 +36,10 @@ public final class Registry implements Core<RegistryRecord> {
     private final TreeMap<String, Quota> quotas = new TreeMap<>();
     private final TreeMap<String, Double> weights = new TreeMap<>();
     private final TreeMap<AgentId, Resources> converted = new TreeMap<>();
+
+    /** Only stored: release 0.4.0 believes these agents about tasks without a seal. */
     private final TreeSet<AgentId> unsealed = new TreeSet<>();
+
     private Optional<String> launchKey = Optional.empty();
     private Maintenance maintenance = Maintenance.NONE;
 
@@ -101,11 +104,6 @@ public final class Registry implements Core<RegistryRecord> {
     /** The key for the seals of tasks; empty while they get none. */
     public Optional<String> launchKey() {
         return launchKey;
-    }
-
-    /** The agents that may still have tasks from before {@link #launchKey}. */
-    public Set<AgentId> unsealed() {
-        return Collections.unmodifiableSet(unsealed);
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
-import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +60,7 @@ final class RegistryJson {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> weights,
             Optional<Maintenance> maintenance,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<AgentId, Resources> converted,
-            @Since(level = 3, feature = "seals of tasks") Optional<RegistryRecord.SealingBegan> sealing) {}
+            Optional<RegistryRecord.SealingBegan> sealing) {}
 
     private RegistryJson() {}
 

@@ -7,7 +7,6 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.resources.Resources;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -72,9 +71,8 @@ public sealed interface RegistryRecord {
     /**
      * From now on tasks get a seal when they are launched.
      *
-     * @param unsealed the agents that may have tasks without one
+     * @param unsealed the agents that had tasks without one; only releases up to 0.4.0 have named any
      */
-    @Since(level = 3, feature = "seals of tasks")
     record SealingBegan(String key, List<AgentId> unsealed) implements RegistryRecord {
         /** Copies the list. */
         public SealingBegan {
@@ -88,7 +86,6 @@ public sealed interface RegistryRecord {
     }
 
     /** The last task without a seal has ended on an agent. */
-    @Since(level = 3, feature = "seals of tasks")
     record AgentSealed(AgentId agentId) implements RegistryRecord {}
 
     /** An operator has planned, started or ended maintenance. */

@@ -1,11 +1,21 @@
 package io.slipway.master.view;
 
+import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.runtime.version.Build;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks whether an upgrade has reached the agents. Pure. */
 public final class AgentVersions {
     private AgentVersions() {}
+
+    /** Returns why the masters refuse this agent, with the step that changes that. */
+    public static Optional<String> tooOld(AgentInfo agent) {
+        return Build.parse(agent.version())
+                .tooOld("agent " + agent.hostname())
+                .map(why -> why + ": upgrade it to " + Build.OLDEST_SUPPORTED + " first");
+    }
 
     /** Returns a message for each agent that may run another version. Unreachable agents do not count. */
     public static List<String> problems(MasterView view, String version) {

@@ -123,6 +123,16 @@ class HealthApiTest {
     }
 
     @Test
+    void anAbsentAgentThatIsTooOldIsNamedWithItsVersion() throws IOException {
+        AgentInfo old = new AgentInfo(new AgentId("old"), "10.0.0.9", 5051, Resources.EMPTY, Attributes.NONE, "0.3.0");
+        unreachable.add(new Registry.Unreachable(old, time.now()));
+        assertThat(json(get("/nodes/10.0.0.9/units/slipway-agent"))
+                        .path("output")
+                        .asText())
+                .contains("agent 10.0.0.9 runs Slipway 0.3.0", "upgrade it to 0.4.0 first");
+    }
+
+    @Test
     void reportContainsAllUnitsAndNodes() throws IOException {
         log = LOG.unwell("no member leads");
         registered.add(agent("S1", "10.0.0.2", "cpus:1"));

@@ -41,7 +41,7 @@ class AgentSessionsTest {
     private static final BearerToken TOKEN = new BearerToken("0123456789abcdef");
     private static final String REGISTER = "{\"type\":\"REGISTER\",\"register\":{\"agent_info\":{"
             + "\"hostname\":\"far\",\"port\":5051,\"resources\":[{\"name\":\"cpus\",\"type\":\"SCALAR\","
-            + "\"scalar\":{\"value\":4}}],\"attributes\":[],\"version\":\"0.1.0\"},\"tasks\":[],\"frameworks\":[]}}";
+            + "\"scalar\":{\"value\":4}}],\"attributes\":[],\"version\":\"1.0.0\"},\"tasks\":[],\"frameworks\":[]}}";
 
     private final ThreadEventLoop loop = new ThreadEventLoop("master", Clock.system(), 1000);
     private final MemoryLog log = MemoryLog.single(new MemoryDisk());
@@ -116,7 +116,7 @@ class AgentSessionsTest {
 
     private static String register(AgentId id, String host, String attributes) {
         AgentInfo info =
-                new AgentInfo(id, host, 5051, Resources.parse("cpus(bank):4"), Attributes.parse(attributes), "0.3.0");
+                new AgentInfo(id, host, 5051, Resources.parse("cpus(bank):4"), Attributes.parse(attributes), "1.0.0");
         return MesosJson.fromAgent(new FromAgent.Register(info, List.of(), List.of()))
                 .toString();
     }

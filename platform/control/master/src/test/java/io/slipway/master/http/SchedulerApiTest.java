@@ -333,7 +333,7 @@ class SchedulerApiTest {
             public void onClosed(String reason) {}
         }));
         AgentInfo info = new AgentInfo(
-                null, "a1", 5051, Resources.parse("cpus(slave_public):2;mem:512"), Attributes.NONE, "0.1.0");
+                null, "a1", 5051, Resources.parse("cpus(slave_public):2;mem:512"), Attributes.NONE, "1.0.0");
         session.get().send(new FromAgent.Register(info, List.of(), List.of()));
     }
 }

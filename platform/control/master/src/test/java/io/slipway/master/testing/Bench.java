@@ -6,7 +6,6 @@ import io.slipway.master.MasterConfig;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.LaunchGuard;
-import io.slipway.replication.FormatLevel;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.resources.Attributes;
@@ -58,9 +57,6 @@ public final class Bench {
     /** For the next master that starts. */
     public AgentTrust trust = AgentTrust.SHARED;
 
-    /** Of the log after the next {@link #restart}. */
-    public int formatLevel = FormatLevel.LATEST;
-
     public Bench() {
         master = start();
     }
@@ -73,7 +69,7 @@ public final class Bench {
         loop.crash();
         log.crash();
         loop = time.newLoop("master");
-        log = MemoryLog.single(disk).atFormatLevel(formatLevel);
+        log = MemoryLog.single(disk);
         master = start();
     }
 

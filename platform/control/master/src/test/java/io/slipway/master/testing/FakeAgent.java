@@ -37,7 +37,7 @@ public final class FakeAgent {
     public FakeAgent(Bench bench, String hostname, String resources, Attributes attributes) {
         this.bench = bench;
         this.ids = new Ids(new Random(hostname.hashCode()));
-        this.info = new AgentInfo(null, hostname, 5051, Resources.parse(resources), attributes, "0.1.0");
+        this.info = new AgentInfo(null, hostname, 5051, Resources.parse(resources), attributes, "1.0.0");
     }
 
     /** Starts a session and registers with the current tasks. */

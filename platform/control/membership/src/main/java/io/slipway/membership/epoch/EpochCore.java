@@ -3,14 +3,10 @@ package io.slipway.membership.epoch;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import java.util.Optional;
 
 /** Keeps the latest {@link EpochRecord}. Changed on its event loop only; any thread can read it. */
-@Since(level = EpochCore.LEVEL, feature = "fencing old masters")
 final class EpochCore implements Core<EpochRecord> {
-    static final int LEVEL = 3;
-
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the epoch", "version")
             .with("epoch", EpochRecord.class)
             .with("", Snapshot.class);

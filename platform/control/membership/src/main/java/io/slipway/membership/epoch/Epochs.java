@@ -118,7 +118,7 @@ public final class Epochs {
         return record.owner().equals(self.cluster());
     }
 
-    /** The epoch of this master; empty until the cluster is finalized. */
+    /** The epoch of this master; empty until the first leader has recorded one. */
     public Optional<Epoch> current() {
         return own().map(EpochRecord::epoch);
     }
@@ -192,14 +192,14 @@ public final class Epochs {
         return own().map(own -> UNIT.reporting(
                         leading ? former.problems(own) : List.of(),
                         "epoch " + own.epoch().number()))
-                .orElseGet(() -> UNIT.well("there is no epoch until the cluster is finalized"));
+                .orElseGet(() -> UNIT.well("there is no epoch yet"));
     }
 
     private void check() {
         if (fenced) {
             return;
         }
-        if (leading && shell.formatLevel() >= EpochCore.LEVEL) {
+        if (leading) {
             EpochRecord wanted = wanted();
             if (!core.latest().equals(Optional.of(wanted))) {
                 var unused = shell.submitNow((state, now) -> new Decision<>(List.of(wanted), List.of(), true));

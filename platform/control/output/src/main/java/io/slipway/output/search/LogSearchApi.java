@@ -231,22 +231,13 @@ public record LogSearchApi(
         }
 
         private void answered(AgentInfo agent, HttpResponse.Full response) {
-            switch (response.status()) {
-                case 200 ->
-                    answers.add(String.valueOf(agent.id()), JsonCodec.PLAIN.read(response.body(), LogResult.class));
-                case 404 ->
-                    answers.missing(
-                            agent.hostname(),
-                            "old-agent",
-                            "the agent's release " + agent.release()
-                                    + (query.tasks().group()
-                                            ? " cannot search a group; upgrade it, or search each app"
-                                            : " cannot search; upgrade it, or download the task's files"));
-                default ->
-                    answers.missing(
-                            agent.hostname(),
-                            "unreachable",
-                            Json.parse(response.body()).path("message").asText("status " + response.status()));
+            if (response.status() == 200) {
+                answers.add(String.valueOf(agent.id()), JsonCodec.PLAIN.read(response.body(), LogResult.class));
+            } else {
+                answers.missing(
+                        agent.hostname(),
+                        "unreachable",
+                        Json.parse(response.body()).path("message").asText("status " + response.status()));
             }
         }
     }

@@ -108,14 +108,14 @@ class LogSearchApiTest {
         has("a", false, 1, 4, 6);
         has("b", true, 3, 5);
         answers.put("c", HttpResponse.message(502, "connection refused"));
-        answers.put("d", HttpResponse.message(404, "not found"));
+        answers.put("d", HttpResponse.message(500, "failed"));
         unreachable.add(new Registry.Unreachable(info("e"), time.now()));
         LogPage page = search("app=web&since=2h");
         assertThat(page.lines()).extracting(LogLine::text).containsExactly("b3", "a4", "b5", "a6");
         assertThat(page.more()).isTrue();
         assertThat(page.unsearched())
                 .extracting(gap -> gap.node() + " " + gap.cause())
-                .containsExactly("c unreachable", "d old-agent", "e unreachable");
+                .containsExactly("c unreachable", "d unreachable", "e unreachable");
         assertThat(asked.get("a").since()).contains(time.now().minusSeconds(7200));
         assertThat(search("app=web&limit=2").lines()).extracting(LogLine::text).containsExactly("b5", "a6");
     }

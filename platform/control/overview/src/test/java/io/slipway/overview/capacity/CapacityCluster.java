@@ -29,6 +29,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -52,7 +53,7 @@ final class CapacityCluster {
 
     CapacityCluster() {
         MemoryLog log = MemoryLog.single(new MemoryDisk());
-        master = Master.start(MasterConfig.of("test", "localhost", 7070, "0.2.0"), context("master"), log);
+        master = Master.start(MasterConfig.of("test", "localhost", 7070, Build.VERSION), context("master"), log);
         scheduler = Scheduler.start(
                 SchedulerConfig.of("localhost", () -> "http://127.0.0.1:7070"),
                 context("scheduler"),
@@ -82,7 +83,7 @@ final class CapacityCluster {
                         Resources.parse("cpus:" + cpus + ";mem:8192;disk:1000;ports:[31000-31999]")
                                 .withRole(role),
                         Attributes.parse(attributes),
-                        "0.2.0"),
+                        Build.VERSION),
                 List.of(),
                 List.of()));
         time.settle();

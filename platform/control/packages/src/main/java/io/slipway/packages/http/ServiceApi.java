@@ -20,6 +20,7 @@ import io.slipway.packages.options.KeptDefaults;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.options.OptionsSchema;
+import io.slipway.packages.options.RemovedOptions;
 import io.slipway.packages.render.FetchPins;
 import io.slipway.packages.render.Rendering;
 import io.slipway.packages.repository.Catalog;
@@ -145,6 +146,7 @@ final class ServiceApi {
         String version = request.packageVersion();
         boolean same = current.version().equals(version);
         if (version == null || (same && catalog.find(current.name(), version).isEmpty())) {
+            refuseSuperseded(current, catalog);
             return new Plan(
                     installed,
                     current,
@@ -167,15 +169,33 @@ final class ServiceApi {
                     .with("currentVersion", current.version())
                     .with("updateVersion", version));
         }
+        ObjectNode kept = target.definition()
+                .config()
+                .map(schema -> RemovedOptions.drop(schema, options, sent))
+                .orElse(options);
         return new Plan(
                 installed,
                 current,
                 target.definition(),
                 target.source().uri(),
-                KeptDefaults.add(current, target.definition(), options),
+                KeptDefaults.add(current, target.definition(), kept),
                 request.replace(),
                 catalog.addresses(),
                 sent);
+    }
+
+    /** An update restarts the tasks, which cannot fetch their programs without the locks of their release. */
+    private static void refuseSuperseded(PackageDefinition current, Catalog catalog) {
+        catalog.find(current.name(), null)
+                .map(newest -> newest.stored().version())
+                .filter(newest -> !newest.equals(current.version()) && !catalog.hasLocksOf(current))
+                .ifPresent(newest -> {
+                    throw new CosmosException(CosmosError.of(
+                            "BadVersionUpdate",
+                            "No repository has " + current.name() + " " + current.version() + " any more, so its"
+                                    + " tasks could not restart. Update it together with the options: add"
+                                    + " --package-version " + newest));
+                });
     }
 
     private static ObjectNode options(Installed installed, boolean replace, @Nullable ObjectNode sent) {
@@ -202,6 +222,10 @@ final class ServiceApi {
                     FixedOptions.check(config, before, resolved);
                     OptionRules.warnings(config, plan.replace ? Merging.defaults(config) : before, resolved, given)
                             .forEach(caller.warnings());
+                    plan.current
+                            .config()
+                            .ifPresent(earlier -> KeptDefaults.warnings(earlier, config, plan.options)
+                                    .forEach(caller.warnings()));
                 }));
         ObjectNode rendered = FetchPins.add(
                 Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId(plan))),

@@ -76,7 +76,7 @@ record Neighbours(
         return options;
     }
 
-    /** Empty for the default. Outside teams that comes first, as it did in earlier releases. */
+    /** Empty for the default. Outside teams that comes first. */
     private Optional<String> choose(Dependency needed) {
         boolean team = isTeam.test(top(id));
         boolean shared = apps.contains(needed.defaultApp());

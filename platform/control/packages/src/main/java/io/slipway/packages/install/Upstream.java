@@ -89,16 +89,16 @@ final class Upstream {
                     .orElse(error);
         }
         if (status == 403) {
-            String why = json(response)
-                    .orElse(MissingNode.getInstance())
-                    .path("message")
-                    .asText();
-            return CosmosError.of(
+            JsonNode refusal = json(response).orElse(MissingNode.getInstance());
+            String why = refusal.path("message").asText();
+            CosmosError error = CosmosError.of(
                             "Forbidden",
                             "Unable to complete request due to Forbidden response from service [" + name + "]"
                                     + (why.isEmpty() ? "" : ": " + why))
                     .withStatus(403)
                     .with("serviceName", name);
+            // By this, clients tell the refusal of a policy from a missing role.
+            return refusal.has("refused") ? error.with("marathonError", refusal) : error;
         }
         if (status >= 500) {
             return statusError(name + "BadGateway", response).withStatus(502);

@@ -30,11 +30,11 @@ public final class OptionsSchema {
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(KeptDefaults.KEYWORD))
-            .keyword(new NonValidationKeyword(KeptDefaults.BEFORE))
             .keyword(new NonValidationKeyword(DcosOptions.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.OPTIONAL))
             .keyword(new NonValidationKeyword(NOTES))
+            .keyword(new NonValidationKeyword(RemovedOptions.KEYWORD))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
             .build();

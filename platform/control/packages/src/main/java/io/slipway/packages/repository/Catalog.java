@@ -1,5 +1,6 @@
 package io.slipway.packages.repository;
 
+import io.slipway.artifacts.maven.MavenUri;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.PackageDefinition;
@@ -45,6 +46,14 @@ public record Catalog(
 
     /** A repository that could not be read. */
     public record Failure(Repository repository, CosmosError error) {}
+
+    /** Whether it has all lock files that a package names. */
+    public boolean hasLocksOf(PackageDefinition definition) {
+        return definition.resourceUrls().stream()
+                .filter(url -> url.startsWith("mvn:"))
+                .map(url -> MavenUri.parse(url).lock())
+                .allMatch(lock -> lock == null || locks.containsKey(lock));
+    }
 
     private record Ranked(Entry entry, int repositoryIndex) {
         String coordinate() {

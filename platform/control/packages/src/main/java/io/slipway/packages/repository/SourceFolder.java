@@ -71,20 +71,15 @@ public final class SourceFolder {
     /** The lock files next to the packages, by the SHA-256 of their content. */
     public Map<String, byte[]> locks() throws IOException {
         Map<String, byte[]> locks = new HashMap<>();
-        for (Path file : lockFiles()) {
-            byte[] content = Files.readAllBytes(file);
-            locks.put(Sha256.of(content), content);
+        try (Stream<Path> files = Files.walk(folder, DEPTH)) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".lock"))
+                    .filter(Files::isRegularFile)
+                    .toList()) {
+                byte[] content = Files.readAllBytes(file);
+                locks.put(Sha256.of(content), content);
+            }
         }
         return locks;
-    }
-
-    /** The lock files of all releases, and those beside them that only installed apps still name. */
-    public List<Path> lockFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(folder, DEPTH)) {
-            return files.filter(path -> path.toString().endsWith(".lock"))
-                    .filter(Files::isRegularFile)
-                    .toList();
-        }
     }
 
     /** The folders of all releases, sorted. */

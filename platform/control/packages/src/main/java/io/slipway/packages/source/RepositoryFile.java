@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -87,11 +86,6 @@ public final class RepositoryFile {
                         .forEach(file -> files.put(prefix + file, release.resolve(file)));
             }
         }
-        Set<Path> ofReleases = Set.copyOf(files.values());
-        new SourceFolder(folder)
-                .lockFiles().stream()
-                        .filter(lock -> !ofReleases.contains(lock))
-                        .forEach(lock -> files.put(folder.relativize(lock).toString(), lock));
         ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
         for (Map.Entry<String, Path> file : files.entrySet()) {
             ZipEntry entry = new ZipEntry(file.getKey());

@@ -48,7 +48,7 @@ public final class SourceCheck {
         resource.ifPresent(file -> new ResourceCheck(release, file, findings).run());
         List<OptionSchema> options =
                 config.map(file -> OptionSchema.of(file.json())).orElse(List.of());
-        boolean schema = config.map(file -> options(file, options)).orElse(false);
+        boolean schema = config.map(this::types).orElse(false);
         if (main.isPresent() && schema && resource.isPresent()) {
             definition(main.get(), config.get(), resource.get())
                     .ifPresent(definition -> template(definition, config.get(), resource.get(), options));
@@ -133,24 +133,26 @@ public final class SourceCheck {
     }
 
     /** Returns whether the schema can be used. */
-    private boolean options(JsonFile config, List<OptionSchema> options) {
+    private boolean types(JsonFile config) {
         List<SchemaTypes.Unknown> types = SchemaTypes.unknown(config.json());
         types.forEach(type -> findings.add(Finding.error(
                 config.path(),
                 config.line("/properties/" + type.option().replace(".", "/properties/") + "/type"),
                 type.toString(),
                 "correct the type")));
+        return types.isEmpty();
+    }
+
+    /** A template can ask whether an option has a value. */
+    private void defaults(JsonFile config, List<OptionSchema> options, String template) {
         options.stream()
                 .filter(option -> !option.hasDefault() && !option.required())
-                // Such an option has lost its default on purpose.
-                .filter(option ->
-                        !config.json().at(option.path() + "/keepsDefault").asBoolean())
+                .filter(option -> !template.contains("{{^" + option.name() + "}}"))
                 .forEach(option -> findings.add(Finding.warning(
                         config.path(),
                         config.line(option.path()),
                         "option '" + option.name() + "' has no default, so the template gets no value for it",
                         "add a default, or add the option to 'required' if every user must set it")));
-        return types.isEmpty();
     }
 
     private Optional<PackageDefinition> definition(JsonFile main, JsonFile config, JsonFile resource) {
@@ -205,6 +207,7 @@ public final class SourceCheck {
             }
             return;
         }
+        defaults(config, options, template.get());
         findings.addAll(Variables.unknown(template.get(), file, config.json(), resource.json()));
         new TemplateCheck(definition, file, config, given, findings).run(options);
     }

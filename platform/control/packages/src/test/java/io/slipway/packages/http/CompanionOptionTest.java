@@ -43,11 +43,4 @@ class CompanionOptionTest {
         assertThat(accepted.status()).as(accepted.text()).isEqualTo(200);
         return String.join("; ", accepted.headers().all("X-Slipway-Warning"));
     }
-
-    @Test
-    void earlierInstallWithACopyOfTheDefaultWarCanBeUpdated() {
-        assertThat(install("'packageVersion':'2.580.2-0.1.0'," + WAR).status()).isEqualTo(200);
-        assertThat(update("'packageVersion':'0.2.0'").status()).isEqualTo(200);
-        assertThat(update("'options':{'node':{'heap':512}}").status()).isEqualTo(200);
-    }
 }

@@ -66,7 +66,7 @@ class DcosLabsTest {
 
     @Test
     void anEarlierReleaseTakesTheRulesOfTheNewest() {
-        String answer = install("kafka", "{'brokers':{'count':3}},'packageVersion':'4.3.1-0.2.0'");
-        assertThat(marathon.apps.toString()).as(answer).contains("\"instances\":3");
+        String answer = install("spark", "{'service':{'mem':777}},'packageVersion':'4.1.2-0.2.0'");
+        assertThat(marathon.apps.toString()).as(answer).contains("\"mem\":777");
     }
 }

@@ -28,7 +28,7 @@ class EarlierDefinitionTest {
     @BeforeEach
     void installAndUpgrade(@TempDir Path earlier) throws IOException {
         Path kafka = Files.createDirectories(earlier.resolve("K/kafka/0"));
-        Files.copy(OWN.resolve("K/kafka/0/package.json"), kafka.resolve("package.json"));
+        Files.copy(OWN.resolve("K/kafka/3/package.json"), kafka.resolve("package.json"));
         Files.writeString(kafka.resolve("config.json"), """
             {"type":"object","properties":{"node":{"type":"object","properties":{"count":{"type":"integer"}}}}}
             """);
@@ -105,6 +105,25 @@ class EarlierDefinitionTest {
         assertThat(app().path("instances").asInt()).isEqualTo(5);
     }
 
+    @Test
+    void aReleaseWhoseLocksAreGoneTakesOptionsOnlyWithANewVersion(@TempDir Path later) throws IOException {
+        update("'packageVersion':'" + version + "'");
+        Path kafka = Files.createDirectories(later.resolve("K/kafka/1000"));
+        Files.writeString(
+                kafka.resolve("package.json"),
+                Files.readString(OWN.resolve("K/kafka/3/package.json")).replace(version, "next"));
+        Files.copy(OWN.resolve("K/kafka/3/config.json"), kafka.resolve("config.json"));
+        Files.writeString(kafka.resolve("marathon.json.mustache"), "{\"id\":\"/kafka\",\"instances\":{{node.count}}}");
+        cosmos.close();
+        cosmos = new TestCosmos(later, new MemoryDisk(), marathon);
+
+        assertThat(update("'options':{'node':{'count':5}}").text()).contains("--package-version next");
+        assertThat(app().path("instances").asInt()).isEqualTo(3);
+
+        update("'packageVersion':'next','options':{'node':{'count':5}}");
+        assertThat(app().path("instances").asInt()).isEqualTo(5);
+    }
+
     private String offeredUpdate() {
         return json(cosmos.post("/package/list", "list", 1, "{\"includeUpdates\":true}"))
                 .at("/packages/0/updateVersion")
@@ -126,8 +145,8 @@ class EarlierDefinitionTest {
         Path kafka = Files.createDirectories(later.resolve("K/kafka/1000"));
         Files.writeString(
                 kafka.resolve("package.json"),
-                Files.readString(OWN.resolve("K/kafka/0/package.json")).replace(version, "next"));
-        Files.copy(OWN.resolve("K/kafka/0/config.json"), kafka.resolve("config.json"));
+                Files.readString(OWN.resolve("K/kafka/3/package.json")).replace(version, "next"));
+        Files.copy(OWN.resolve("K/kafka/3/config.json"), kafka.resolve("config.json"));
         Files.writeString(kafka.resolve("marathon.json.mustache"), "{\"id\":\"/kafka\",\"cmd\":\"later\"}");
         cosmos.close();
         cosmos = new TestCosmos(later, new MemoryDisk(), marathon);

@@ -3,13 +3,11 @@ package io.slipway.problems.production;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The gaps that operators have accepted, by their ids. */
-@Since(level = 4, feature = "accepting a gap")
 final class Acceptances implements Core<Acceptances.Change> {
     private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the accepted gaps", "version")
             .with("accepted", Accepted.class)

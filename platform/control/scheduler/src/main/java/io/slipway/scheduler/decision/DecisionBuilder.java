@@ -157,7 +157,7 @@ public final class DecisionBuilder {
     private void abandon(Instance instance) {
         List<String> volumes = data().users().keptOpen(instance);
         Run run = instance.placed();
-        if (!volumes.isEmpty() && data().recordsLives()) {
+        if (!volumes.isEmpty()) {
             instance.taskIds()
                     .forEach(task -> record(new Entry.WriterAbandoned(task, run.agentId(), run.hostname(), volumes)));
         }

@@ -23,18 +23,14 @@ public final class HealthChecks {
      */
     public static final Duration PACKAGE_START = Duration.ofMinutes(30);
 
-    /** By name, because released definitions cannot get a label. The authors of other packages set their own times. */
+    /** Those whose frozen definitions give less time. The list never grows: other packages set their own times. */
     private static final Set<String> OWN_PACKAGES = Set.of(
-            "cassandra",
             "edge",
             "hudson",
             "jenkins",
             "jenkins-agents",
-            "kafka",
             "kafka-connect",
             "kairosdb",
-            "monitoring",
-            "postgresql",
             "registry",
             "spark",
             "spark-connect",
@@ -52,7 +48,7 @@ public final class HealthChecks {
             List<AppHealthCheck> checks, Map<String, String> labels, List<Integer> ports) {
         boolean ownPackage = OWN_PACKAGES.contains(labels.getOrDefault("DCOS_PACKAGE_NAME", ""));
         HealthCheck all = null;
-        for (int i = checks.size() - 1; i >= 0; i--) { // agents of earlier versions run only the first
+        for (int i = checks.size() - 1; i >= 0; i--) {
             AppHealthCheck check = checks.get(i);
             if (hasTarget(check, ports)) {
                 all = of(check, ownPackage, ports).and(all);
@@ -79,7 +75,7 @@ public final class HealthChecks {
                 maxFailures(check));
     }
 
-    /** A check that cannot kill its task so early stays as it is: PostgreSQL's only reports. */
+    /** A check that cannot kill its task so early stays as it is. */
     private static Duration graceOfPackage(AppHealthCheck check) {
         Duration grace = Duration.ofSeconds(check.gracePeriodSeconds());
         int failures = maxFailures(check);

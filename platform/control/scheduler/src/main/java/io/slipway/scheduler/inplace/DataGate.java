@@ -1,7 +1,6 @@
 package io.slipway.scheduler.inplace;
 
 import io.slipway.marathonapi.DataUse;
-import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +30,14 @@ public final class DataGate {
     private final SchedulerCore core;
     private final SchedulerGateway master;
     private final VolumeUsers users;
-    private final IntSupplier formatLevel;
     private final VolumeHolds holds = new VolumeHolds();
     private volatile Map<String, String> unplaced = Map.of();
 
-    /** @param formatLevel that of the log */
-    public DataGate(SchedulerCore core, SchedulerGateway master, VolumeUsers users, IntSupplier formatLevel) {
+    /** Begins without holds. */
+    public DataGate(SchedulerCore core, SchedulerGateway master, VolumeUsers users) {
         this.core = core;
         this.master = master;
         this.users = users;
-        this.formatLevel = formatLevel;
     }
 
     /** Any thread. */
@@ -52,16 +48,6 @@ public final class DataGate {
     /** Who uses which volume. */
     public VolumeUsers users() {
         return users;
-    }
-
-    /** That of the log. */
-    public int formatLevel() {
-        return formatLevel.getAsInt();
-    }
-
-    /** Whether the log can record more of volumes than their places. */
-    public boolean recordsLives() {
-        return formatLevel.getAsInt() >= NamedVolume.LEVEL;
     }
 
     /** Whether an agent that has volumes is connected, as far as the master tells. */

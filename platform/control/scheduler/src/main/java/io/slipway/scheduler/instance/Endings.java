@@ -8,9 +8,6 @@ import java.util.List;
 
 /** The rules for apps whose instances stay ended after the exit code 0. Pure. */
 public final class Endings {
-    /** The format level from which the log can record that. */
-    public static final int LEVEL = 3;
-
     private Endings() {}
 
     /** The label has no effect where nodes or load decide the number of instances. */

@@ -1,7 +1,5 @@
 package io.slipway.scheduler.instance;
 
-import io.slipway.runtime.format.Since;
-
 /** The state that the scheduler wants for an instance. */
 public enum Goal {
     /** It should run; when its task ends, another is launched. */
@@ -16,7 +14,6 @@ public enum Goal {
     /** Its task should end, and the instance is removed with its data. */
     DECOMMISSIONED("Decommissioned"),
     /** Its task has finished, as its app allows. It keeps its index and data, and gets a task with the next version. */
-    @Since(level = Endings.LEVEL, feature = "an app that may end")
     ENDED("Ended");
 
     private final String text;

@@ -9,7 +9,6 @@ import io.slipway.placement.Node;
 import io.slipway.placement.Room;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ public record Run(
         @Nullable ContainerId containerId,
         List<PodTask> tasks,
         CheckResults checks,
-        @Since(level = 3, feature = "the container network") String address) {
+        String address) {
 
     /** Copies the lists. */
     public Run {

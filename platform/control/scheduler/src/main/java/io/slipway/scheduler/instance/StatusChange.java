@@ -4,7 +4,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ public record StatusChange(
         String message,
         @Nullable ContainerId containerId,
         CheckResults checks,
-        @Since(level = 3, feature = "the container network") String address) {
+        String address) {
 
     /** Reads these fields from an instance that has a task. */
     public static StatusChange of(Instance instance) {

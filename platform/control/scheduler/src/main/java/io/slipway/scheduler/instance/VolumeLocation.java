@@ -6,7 +6,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.placement.Node;
 import io.slipway.resources.Attributes;
-import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,8 +38,7 @@ public record VolumeLocation(
         boolean doomed,
         @Nullable String disk,
 
-        @Since(level = NamedVolume.LEVEL, feature = "a named volume") @Nullable
-        Life life) {
+        @Nullable Life life) {
     /** The index of a volume that no instance owns. */
     public static final int NO_INSTANCE = -1;
 

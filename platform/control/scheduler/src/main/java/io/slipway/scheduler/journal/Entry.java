@@ -2,14 +2,12 @@ package io.slipway.scheduler.journal;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
-import io.slipway.runtime.format.Since;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.instance.Failure;
@@ -130,18 +128,12 @@ public sealed interface Entry {
      * @param configuredAt identifies the version, and those that differ from it only by scaling
      * @param image as the definition names it
      */
-    @Since(level = 2, feature = "keeping the image of a version")
     record ImagePinned(PathId app, Instant configuredAt, String image, String digest) implements Entry {}
 
     /** Whether a lost spread is repaired without a request. */
-    @Since(level = RebalancingSet.LEVEL, feature = "automatic rebalancing")
-    record RebalancingSet(boolean automatic) implements Entry {
-        /** The format level that has it. */
-        public static final int LEVEL = 3;
-    }
+    record RebalancingSet(boolean automatic) implements Entry {}
 
     /** The earlier versions and the releases of a removed top-level group are dropped. */
-    @Since(level = 3, feature = "dropping the versions of a removed team")
     record GroupForgotten(PathId id) implements Entry {}
 
     /** A task ended without being killed. */
@@ -155,11 +147,9 @@ public sealed interface Entry {
      *
      * @param volumes those that no other exclusive writer gets until it has ended
      */
-    @Since(level = NamedVolume.LEVEL, feature = "waiting for a writer on an unreachable node")
     record WriterAbandoned(TaskId task, AgentId agent, String host, List<String> volumes) implements Entry {}
 
     /** The task of {@link WriterAbandoned} is known to have ended. */
-    @Since(level = NamedVolume.LEVEL, feature = "waiting for a writer on an unreachable node")
     record WriterEnded(TaskId task) implements Entry {}
 
     /** A volume was destroyed or given up. */
@@ -179,11 +169,9 @@ public sealed interface Entry {
             String deployment,
             Instant at,
 
-            @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<PlannedJob> jobs,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlannedJob> jobs,
 
-            @Since(level = 2, feature = "a release of a pod") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<PathId> pods)
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PathId> pods)
             implements Entry {
         /** Copies the lists. */
         public ReleaseStarted {

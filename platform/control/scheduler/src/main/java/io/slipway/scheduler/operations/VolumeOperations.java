@@ -304,8 +304,7 @@ public final class VolumeOperations {
         if (!names(old).equals(names(copies)) || (leaves && !old.containsAll(together(old.get(0))))) {
             throw changed(hold);
         }
-        copies.forEach(
-                copy -> builder.record(new Entry.VolumePut(builder.data().recordsLives() ? copy : copy.with(null))));
+        copies.forEach(copy -> builder.record(new Entry.VolumePut(copy)));
         old.forEach(one -> builder.record(new Entry.VolumeRemoved(one.persistenceId())));
         return copies;
     }

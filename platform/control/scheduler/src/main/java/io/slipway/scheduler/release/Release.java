@@ -6,7 +6,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VersionInfo;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -44,8 +43,7 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
             SortedMap<PathId, AppChange> apps,
             SortedMap<PathId, RunSpec> before,
 
-            @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<PlannedJob> jobs) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlannedJob> jobs) {
         /** Copies the maps. */
         public Plan {
             apps = Collections.unmodifiableSortedMap(new TreeMap<>(apps));

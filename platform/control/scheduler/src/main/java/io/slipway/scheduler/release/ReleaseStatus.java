@@ -2,7 +2,6 @@ package io.slipway.scheduler.release;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.marathonapi.PathId;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -30,8 +29,7 @@ public record ReleaseStatus(
         @Nullable Problem rollbackProblem,
         @Nullable Stage stage,
 
-        @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<JobStatus> jobs) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JobStatus> jobs) {
 
     /** Copies the list. */
     public ReleaseStatus {

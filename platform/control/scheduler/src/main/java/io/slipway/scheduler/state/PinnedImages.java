@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 
 /** The digest that each stored version first ran for each of its images. Owner thread only. */
 public final class PinnedImages {
-    /** The format level from which digests are recorded. */
-    public static final int LEVEL = 2;
-
     private final Map<PathId, List<ImagePinned>> byApp = new TreeMap<>();
 
     /** Adds one, unless that image of that version has a digest. */

@@ -95,7 +95,6 @@ public final class Adoption {
             for (ContainerInfo.Source.Named mount : running.task().namedVolumes()) {
                 Optional<VolumeLocation> old = table.named(mount.name());
                 if (running.latest().state().terminal()
-                        || !builder.data().recordsLives()
                         || old.filter(one -> one.persistenceId().equals(mount.id()))
                                 .isPresent()) {
                     continue;
@@ -247,8 +246,7 @@ public final class Adoption {
         }
         for (VolumeLocation volume : volumes) {
             builder.record(new Entry.VolumePut(core.volumeTable().of(id, volume.index()).stream()
-                    .filter(old -> old.containerPath().equals(volume.containerPath())
-                            && builder.data().recordsLives())
+                    .filter(old -> old.containerPath().equals(volume.containerPath()))
                     .findFirst()
                     .map(old -> old.copiedTo(volume.persistenceId(), volume.node(), volume.ports(), volume.disk()))
                     .orElse(volume)));

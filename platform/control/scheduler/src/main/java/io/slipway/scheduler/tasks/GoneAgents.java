@@ -91,8 +91,7 @@ public final class GoneAgents {
         Map<AgentId, List<VolumeLocation>> lost = new TreeMap<>();
         for (VolumeLocation volume : builder.core().volumes()) {
             if (gone.contains(volume.agentId()) && !volume.lost()) {
-                boolean stays =
-                        !volume.doomed() && builder.data().recordsLives() && !isReplicated(builder, volume, gone);
+                boolean stays = !volume.doomed() && !isReplicated(builder, volume, gone);
                 builder.record(
                         stays ? new Entry.VolumePut(volume.asLost()) : new Entry.VolumeRemoved(volume.persistenceId()));
                 lost.computeIfAbsent(volume.agentId(), any -> new ArrayList<>()).add(volume);

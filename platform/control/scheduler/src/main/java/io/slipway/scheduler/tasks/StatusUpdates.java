@@ -256,7 +256,6 @@ public final class StatusUpdates {
         builder.publish(ApiEvents.instanceChanged(instance, ended.ended(), builder.now()));
         if (status.state() == TaskState.TASK_FINISHED
                 && endedByItself(status)
-                && builder.data().formatLevel() >= Endings.LEVEL
                 && builder.core()
                         .definition(instance)
                         .filter(app -> Endings.isDone(app, instance))

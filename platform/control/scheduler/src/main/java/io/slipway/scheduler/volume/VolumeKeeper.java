@@ -47,7 +47,7 @@ public final class VolumeKeeper {
 
     /** Records what is missing, and notices the obstacles that have gone. */
     public void run() {
-        List<Entry> found = gate.recordsLives() ? FoundData.records(core, gate.users(), ids) : List.of();
+        List<Entry> found = FoundData.records(core, gate.users(), ids);
         if (!found.isEmpty()) {
             decisions.accept(builder -> found.forEach(builder::record));
         }

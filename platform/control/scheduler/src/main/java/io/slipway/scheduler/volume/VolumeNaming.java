@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides requests that name volumes or put data on record. Throws {@link ApiError} to refuse one. */
 public record VolumeNaming(DecisionBuilder builder) {
-    /** Whether the format level of the log allows names. */
-    public boolean isPossible() {
-        return builder.data().recordsLives();
-    }
 
     private VolumeTable table() {
         return builder.core().volumeTable();
@@ -31,10 +27,6 @@ public record VolumeNaming(DecisionBuilder builder) {
 
     /** Refuses a name that is not valid, or belongs to another volume than that with this id. */
     public void requireFree(String name, String id) {
-        if (!builder.data().recordsLives()) {
-            throw new ApiError(
-                    409, "a named volume needs format level " + NamedVolume.LEVEL + "; finalize the upgrade first");
-        }
         if (!name.startsWith("/") || !NamedVolume.isValid(name)) {
             throw ApiError.unprocessable("name '" + name + "': " + NamedVolume.RULE);
         }
@@ -156,7 +148,6 @@ public record VolumeNaming(DecisionBuilder builder) {
                 : table().of(folder.app(), folder.index()).stream()
                         .filter(one -> one.containerPath().equals(folder.containerPath()))
                         .findFirst();
-        boolean lives = builder.data().recordsLives();
         boolean apart = !ofGroup
                 && table().of(folder.app(), folder.index()).stream()
                         .anyMatch(one ->
@@ -166,13 +157,12 @@ public record VolumeNaming(DecisionBuilder builder) {
                 .anyMatch(folder.app()::isWithin);
         if (apart
                 || wiped
-                || (ofGroup && !lives)
                 || old.filter(one -> !absent.contains(one.persistenceId())).isPresent()) {
             return Optional.empty();
         }
         old.ifPresent(one -> builder.record(new Entry.VolumeRemoved(one.persistenceId())));
-        return Optional.of(put(old.filter(any -> lives)
-                .map(one -> one.copiedTo(folder.persistenceId(), folder.node(), List.of(), folder.disk()))
-                .orElse(ofGroup ? folder.named(List.of(name)) : folder)));
+        return Optional.of(
+                put(old.map(one -> one.copiedTo(folder.persistenceId(), folder.node(), List.of(), folder.disk()))
+                        .orElse(ofGroup ? folder.named(List.of(name)) : folder)));
     }
 }

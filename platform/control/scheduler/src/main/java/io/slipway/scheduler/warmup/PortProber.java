@@ -16,7 +16,7 @@ public interface PortProber {
     PortProber NONE = (agent, task, ports) -> CompletableFuture.completedFuture(Optional.empty());
 
     /**
-     * Returns those of the ports that accept connections; empty if the agent is of a release that cannot tell. Fails
+     * Returns those of the ports that accept connections; empty if nobody can tell. Fails
      * within seconds if the agent does not answer.
      */
     CompletableFuture<Optional<Set<Integer>>> open(AgentId agent, TaskId task, Set<Integer> ports);

@@ -149,12 +149,12 @@ class ReadModifyWriteTest extends MarathonApiCalls {
     }
 
     @Test
-    void theCommandWithoutTheHeaderRemovesWhatItLeavesOut() {
+    void onlyTheHeaderRemovesWhatAJavaProgramLeavesOut() {
         Headers java = Headers.of("User-Agent", "Java/17.0.20");
         ObjectNode app = read("/v2/apps/g/a", java).withObject("/app").without("autoscale");
-        write("/v2/apps/g/a?partialUpdate=false", java, app);
-        assertThat(app("/g/a").autoscale()).as("Marathon's client").isNotNull();
         write("/v2/apps/g/a?partialUpdate=false", java.with("Idempotency-Key", "0123456789abcdef"), app);
+        assertThat(app("/g/a").autoscale()).isNotNull();
+        write("/v2/apps/g/a?partialUpdate=false", java.with("X-Slipway-Fields", "all"), app);
         assertThat(app("/g/a").autoscale()).isNull();
     }
 }

@@ -372,10 +372,10 @@ public final class PlanMachine {
                 .orElse("");
     }
 
-    /** The reply; empty if there is none yet. A node without a port for questions agrees to everything. */
+    /** The reply; empty if there is none yet. A node without a port for questions sets no conditions. */
     private Optional<Reply> ask(Node node, String question, String pending) {
         if (!node.runs() || !node.ports().containsKey(PORT)) {
-            return Optional.of(new Reply.Answer(true, ""));
+            return Optional.of(Reply.noCondition());
         }
         StringBuilder query = new StringBuilder("pending=" + pending);
         parameters.entrySet().stream()

@@ -7,8 +7,13 @@ import java.util.Optional;
 
 /** The latest reply to a {@link Request}. */
 public sealed interface Reply {
+    /** Stands for the answer of a node to which a question does not apply. */
+    static Reply noCondition() {
+        return new Answer(true, "");
+    }
+
     /**
-     * To a question. A node that does not know the question says yes.
+     * To a question.
      *
      * @param reason in words, for people
      */

@@ -122,7 +122,12 @@ public record ServiceState(
 
     /** Whether a plan restarts its instances when its definition has changed, instead of the deployment. */
     public boolean isUpdatedByPlan() {
-        return resident && !labels.getOrDefault(ServiceSpec.LABEL, "").isBlank();
+        return resident && declaresPlans();
+    }
+
+    /** Whether its definition says that it is a service, whose nodes have to answer questions. */
+    public boolean declaresPlans() {
+        return !labels.getOrDefault(ServiceSpec.LABEL, "").isBlank();
     }
 
     /** How many instances are to leave, after the service was scaled in. Without volumes, the next ones start first. */

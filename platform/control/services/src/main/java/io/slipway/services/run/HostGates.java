@@ -78,7 +78,7 @@ public final class HostGates {
             ServiceState state, List<ServiceState.Node> here, String question, String query) {
         List<CompletableFuture<Optional<String>>> answers = here.stream()
                 .filter(HostGates::answers)
-                .map(node -> nodes.ask(node, question, query)
+                .map(node -> nodes.ask(state, node, question, query)
                         .thenApply(reply -> obstacle(reply, node).map(why -> name(state, node.index()) + ": " + why)))
                 .toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))

@@ -169,8 +169,8 @@ final class LostNodeWatch {
                 .orElseThrow();
         Consumer<String> refused = reason -> note(state, instance, "it is not replaced: " + reason);
         CompletableFuture<Reply> reply = asked.ports().containsKey(io.slipway.services.plan.PlanMachine.PORT)
-                ? nodes.ask(asked, QUESTION, "node=" + instance)
-                : CompletableFuture.completedFuture(new Reply.Answer(true, ""));
+                ? nodes.ask(state, asked, QUESTION, "node=" + instance)
+                : CompletableFuture.completedFuture(Reply.noCondition());
         Instant began = leadingSince;
         engine.onLoop(reply, (answer, failure) -> {
             if (!began.equals(leadingSince)) {

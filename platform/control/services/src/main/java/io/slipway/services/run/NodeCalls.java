@@ -1,6 +1,7 @@
 package io.slipway.services.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
@@ -26,20 +27,40 @@ public final class NodeCalls {
         this.network = network;
     }
 
-    /** Asks a question. A node that does not know it agrees: older versions of packages rely on health checks. */
-    CompletableFuture<Reply> ask(ServiceState.Node node, String question, String query) {
+    /** Asks a question. Only status 200 is an answer. */
+    CompletableFuture<Reply> ask(ServiceState service, ServiceState.Node node, String question, String query) {
         return send(node, HttpRequest.get("/questions/" + question + "?" + query))
-                .thenApply(response -> {
-                    if (response.status() == 404) {
-                        return (Reply) new Reply.Answer(true, "");
-                    }
-                    JsonNode json = Json.parse(response.body());
-                    String reason = json.path("reason").asText();
-                    return response.status() == 200
-                            ? new Reply.Answer(json.path("yes").asBoolean(), reason)
-                            : new Reply.Unreachable(reason);
-                })
+                .thenCompose(response -> response.status() == 404
+                        ? unknown(service, node, question)
+                        : CompletableFuture.completedFuture(answer(response)))
                 .exceptionally(NodeCalls::unreachable);
+    }
+
+    private static Reply answer(HttpResponse.Full response) {
+        JsonNode json = Json.parse(response.body());
+        String reason = json.path("reason").asText();
+        return response.status() == 200
+                ? new Reply.Answer(json.path("yes").asBoolean(), reason)
+                : new Reply.Unreachable(reason);
+    }
+
+    /**
+     * A 404 says nothing, since a starting process serves its health checks before its questions. So a question only
+     * does not apply if that is declared: by the definition, which has no plans, or by the node's list of operations.
+     */
+    private CompletableFuture<Reply> unknown(ServiceState service, ServiceState.Node node, String question) {
+        if (!service.declaresPlans()) {
+            return CompletableFuture.completedFuture(Reply.noCondition());
+        }
+        return send(node, HttpRequest.get(OPERATIONS)).thenApply(response -> {
+            JsonNode names = response.status() == 200
+                    ? Json.parse(response.body()).path("operations")
+                    : MissingNode.getInstance();
+            return names.isArray() && names.valueStream().map(JsonNode::asText).noneMatch(question::equals)
+                    ? Reply.noCondition()
+                    : new Reply.Unreachable("it responds to the question " + question + " with status 404; it has to"
+                            + " answer, or to list its operations without that question at GET " + OPERATIONS);
+        });
     }
 
     /** Starts a step unless the node knows it, and returns how far it is. */
@@ -79,7 +100,7 @@ public final class NodeCalls {
             }
             return new Reply.Operation(
                     Reply.Status.FAILED,
-                    "the node on " + node.host() + " runs a version without operations; update the service first",
+                    "the node on " + node.host() + " serves no operations at its port " + PlanMachine.PORT,
                     0,
                     0,
                     "");

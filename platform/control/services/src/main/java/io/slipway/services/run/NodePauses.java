@@ -60,7 +60,7 @@ public final class NodePauses {
                 .filter(present -> asks && present.healthy() && present.ports().containsKey(PlanMachine.PORT));
         return node.isEmpty()
                 ? CompletableFuture.completedFuture("")
-                : nodes.ask(node.get(), PlanMachine.MAY_STOP, "pending=")
+                : nodes.ask(state, node.get(), PlanMachine.MAY_STOP, "pending=")
                         .thenApply(reply -> reply instanceof Reply.Answer answer
                                 ? answer.yes() ? "" : answer.reason()
                                 : "it does not answer, " + ((Reply.Unreachable) reply).reason());

@@ -278,7 +278,7 @@ public final class PlanEngine {
      */
     public CompletableFuture<Reply> report(ServiceState state, String name, String query) {
         return state.anyNode(name.equals("backups"))
-                .map(node -> nodes.ask(node, "show-" + name, query))
+                .map(node -> nodes.ask(state, node, "show-" + name, query))
                 .orElseGet(() -> CompletableFuture.completedFuture(new Reply.Unreachable("none is healthy")));
     }
 
@@ -449,7 +449,7 @@ public final class PlanEngine {
         int instance = request instanceof Request.Ask ask ? ask.instance() : ((Request.Operate) request).instance();
         ServiceState.Node node = state.node(instance).orElseThrow();
         return request instanceof Request.Ask ask
-                ? nodes.ask(node, ask.question(), ask.query())
+                ? nodes.ask(state, node, ask.question(), ask.query())
                 : nodes.operate(node, ((Request.Operate) request).nodeStep());
     }
 

@@ -67,6 +67,7 @@ public final class FakeService implements SchedulerView {
 
     String deployment = "";
     boolean questions = true;
+    boolean listsOperations = true;
     boolean watched;
     boolean deleted;
     boolean failing;
@@ -298,6 +299,11 @@ public final class FakeService implements SchedulerView {
             boolean yes = stop ? !obstacles.containsKey(index) : Boolean.TRUE.equals(inSync.get(index));
             String reason = yes ? "" : stop ? obstacles.get(index) : "2 partitions are not in sync";
             return json(200, Json.object().put("yes", yes).put("reason", reason));
+        }
+        if (path.equals("/operations") && request.method().equals("GET")) {
+            ObjectNode list = Json.object();
+            list.putArray("operations");
+            return listsOperations ? json(200, list) : json(404, Json.object());
         }
         if (path.equals("/operations")) {
             String step = Json.parse(request.body()).path("step").asText();

@@ -386,8 +386,33 @@ class PlanEngineTest {
     }
 
     @Test
-    void restartsNodesOfOlderPackagesByHealthAlone() {
+    void stopsNoNodeThatRespondsWith404() {
+        service.label = "{\"pod\":\"db\"}";
         service.questions = false;
+        service.listsOperations = false;
+        begin("restart", Map.of());
+
+        await(
+                "restart",
+                view -> view.notes().values().stream()
+                        .anyMatch(note -> note.reason().contains("status 404")));
+
+        assertThat(service.killed).isEmpty();
+    }
+
+    @Test
+    void restartsNodesThatListNoQuestionsByHealthAlone() {
+        service.label = "{\"pod\":\"db\"}";
+        service.questions = false;
+        begin("restart", Map.of());
+
+        await("restart", view -> service.killed.size() == 1);
+    }
+
+    @Test
+    void restartsAnAppWithoutPlansByHealthAlone() {
+        service.questions = false;
+        service.listsOperations = false;
         service.deployment = "d1";
         begin("restart", Map.of());
         PlanView waiting = await("restart", view -> !view.notes().isEmpty());

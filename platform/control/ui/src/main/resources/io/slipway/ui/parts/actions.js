@@ -70,8 +70,12 @@ export function Action({ label, title = label, confirm = label, kind = '', run, 
     event.preventDefault();
     event.stopPropagation();
     const values = { ...Object.fromEntries(new FormData(event.currentTarget)), force: Boolean(locked) };
-    const checked = () => (typed && values.typed !== typed
-      ? Promise.reject(new Error(`Nothing was changed: type ${typed} to confirm.`)) : run(values));
+    const blind = values.unlisted && (values.wipe || !event.currentTarget.elements.wipe);
+    const checked = () => {
+      if (typed && values.typed !== typed) throw new Error(`Nothing was changed: type ${typed} to confirm.`);
+      if (blind) throw new Error('Nothing was changed, because the volumes cannot be listed. Open this dialog again.');
+      return run(values);
+    };
     if (await work.run(checked, done)) setOpen(false);
   };
   const click = async () => {

@@ -22,12 +22,13 @@ export const wipedWith = id => row => (row.names.length === 0
   ? row.instance !== undefined
   : row.users.every(user => `${user}/`.startsWith(`${id}/`)));
 
-/** Every dialog that deletes data has this list. */
+/** Every dialog that deletes data has this list. If it cannot be read, the dialog deletes no data. */
 export function AtStake({ app, agentId, only = row => row.recorded }) {
   const { data, error } = useData(withQuery(VOLUMES, { app, agentId, usage: false }), { once: true });
   const rows = (data?.volumes ?? []).filter(only);
   return html`
     <${Problem} error=${error} />
+    ${error && html`<input type="hidden" name="unlisted" value="true" />`}
     ${rows.length > 0 && html`
       <ul aria-label="The data">
         ${rows.map(row => html`<li><code>${title(row)}</code> on ${row.host}, last backup: ${backup(row)}</li>`)}

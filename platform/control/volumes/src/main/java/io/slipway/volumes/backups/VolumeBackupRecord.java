@@ -1,7 +1,6 @@
 package io.slipway.volumes.backups;
 
 import io.slipway.mesosapi.agent.BackupCalls;
-import io.slipway.runtime.format.Since;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -161,7 +160,6 @@ sealed interface VolumeBackupRecord {
      * @param damage what was found; empty again after the next backup
      * @param failure why the last attempt could not read it
      */
-    @Since(level = 4, feature = "reading backups back")
     record Reading(
             String origin,
             int generation,

@@ -49,7 +49,6 @@ public final class VolumeBackups {
     private static final int RUNNING_MAX = 32;
     private static final int RUNNING_ON_NODE_MAX = 2;
     private static final int SECRET_BYTES = 32;
-    private static final int READ_BACK_LEVEL = 4;
 
     private final ComponentContext context;
     private final VolumeBackupsCore core = new VolumeBackupsCore();
@@ -284,9 +283,6 @@ public final class VolumeBackups {
 
     /** Records the generations that began after the backup from which this cluster was restored. */
     private CompletableFuture<Boolean> discover(String origin) {
-        if (shell.formatLevel() < READ_BACK_LEVEL) {
-            return CompletableFuture.completedFuture(true);
-        }
         int next = core.reading(origin).generation() + 1;
         return search(core.settings().repositories(scheduled().location(), origin, next).stream()
                         .map(series -> series.subList(0, 1))
@@ -486,8 +482,7 @@ public final class VolumeBackups {
                     it.history(volume.origin()).orElse(History.of(volume)).succeeded(round, taken, now);
             Reading reading = it.reading(volume.origin());
             return write(
-                    shell.formatLevel() < READ_BACK_LEVEL
-                                    || reading.repository().equals(repository)
+                    reading.repository().equals(repository)
                             ? List.of(history)
                             : List.of(history, reading.in(reading.generation(), repository)));
         });

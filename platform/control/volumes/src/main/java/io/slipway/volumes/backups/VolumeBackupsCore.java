@@ -7,7 +7,6 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.replication.Core;
 import io.slipway.runtime.collections.PersistentMap;
-import io.slipway.runtime.format.Since;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.time.Periodic;
 import io.slipway.volumes.backups.VolumeBackupRecord.History;
@@ -26,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The state of the backups of volumes, and what follows from it. Changed on its loop only; any thread can read it. */
-@Since(level = 3, feature = "a schedule for backups of volumes")
 final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     private static final Settings OFF = new Settings(false, "", List.of(), 0);
     private static final Duration OVERDUE_MAX = Duration.ofHours(2);
@@ -46,8 +44,7 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
             Settings settings,
             List<History> histories,
 
-            @Since(level = 4, feature = "reading backups back") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<Reading> readings) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Reading> readings) {}
 
     Settings settings() {
         return settings;

@@ -84,14 +84,8 @@ final class Zones {
         return origin == null ? null : new Authority(origin, localClient ? vips.local() : vips.remote(), clock);
     }
 
-    /** A master of 0.2.0 knows no views, and no addresses of containers either. */
     private Names tasksIn(View view) {
-        return view == View.AGENTIP
-                ? tasks
-                : name -> tasks.find(view.mark(name))
-                        .exceptionally(failure -> Found.NOTHING)
-                        .thenCompose(
-                                found -> found.exists() ? CompletableFuture.completedFuture(found) : tasks.find(name));
+        return name -> tasks.find(view.mark(name));
     }
 
     /** Empty unless the client's group has this name, which is outside the zones. */

@@ -344,10 +344,6 @@ class DnsServerTest {
         String end = ".marathon." + view + ".dcos.thisdcos.directory";
         assertThat(data(udp("own" + end, Type.A), Section.ANSWER)).containsExactly(address);
         assertThat(data(udp("few" + end, Type.A), Section.ANSWER)).hasSize(3);
-        byte[] ofEarlierMaster = responder(onlyWeb("10.0.0.9"))
-                .respond(query("web" + end, Type.A).toWire(), LOOPBACK, false)
-                .join();
-        assertThat(data(new Message(ofEarlierMaster), Section.ANSWER)).containsExactly("10.0.0.9");
     }
 
     private HttpResponse.Full resolve(String query) {

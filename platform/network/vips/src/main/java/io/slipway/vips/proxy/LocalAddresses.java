@@ -8,7 +8,6 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalAddresses implements AutoCloseable {
     /** Without a shift, for nodes: those of one cluster may share a machine, and then one proxy serves all. */
-    public static final LocalAddresses SHARED = new LocalAddresses(0, Optional.empty(), Optional.empty());
+    public static final LocalAddresses SHARED = new LocalAddresses(0, Optional.empty());
 
     private static final int PER_PART = 254;
     private static final int ALL = PER_PART * PER_PART * PER_PART;
@@ -29,11 +28,7 @@ public final class LocalAddresses implements AutoCloseable {
     private final int shift;
     private final Optional<DatagramSocket> claim;
 
-    /** The first cluster on a machine also listens without a shift, where scripts for 0.2.0 expect it. */
-    private final Optional<DatagramSocket> unshifted;
-
-    private LocalAddresses(int shift, Optional<DatagramSocket> claim, Optional<DatagramSocket> unshifted) {
-        this.unshifted = unshifted;
+    private LocalAddresses(int shift, Optional<DatagramSocket> claim) {
         this.shift = shift;
         this.claim = claim;
     }
@@ -41,19 +36,13 @@ public final class LocalAddresses implements AutoCloseable {
     /**
      * Takes the addresses of the last run, unless another cluster has them now. Blocks.
      *
-     * @param used whether tasks may know addresses already; without the file, those of 0.2.0, which had no shift
+     * @param used whether tasks may know addresses already; a home that lacks the file has no shift
      */
     public static LocalAddresses claim(Path file, boolean used) {
-        return claim(file, used, CLAIM_PORT);
-    }
-
-    static LocalAddresses claim(Path file, boolean used, int port) {
         int own =
                 1 + Integer.parseInt(Sha256.of(file.toAbsolutePath().toString()).substring(0, 7), 16) % (ALL - 1);
         int last = read(file).orElse(used ? 0 : own);
-        LocalAddresses taken = take(last, port)
-                .or(() -> take(own, port))
-                .orElse(new LocalAddresses(last, Optional.empty(), Optional.empty()));
+        LocalAddresses taken = take(last).or(() -> take(own)).orElse(new LocalAddresses(last, Optional.empty()));
         try {
             WholeFile.replace(file, String.valueOf(taken.shift));
         } catch (IOException e) {
@@ -72,13 +61,10 @@ public final class LocalAddresses implements AutoCloseable {
     }
 
     /** Empty also on macOS, which lacks these addresses. */
-    private static Optional<LocalAddresses> take(int shift, int port) {
-        return bind(shift, port).map(socket -> new LocalAddresses(shift, Optional.of(socket), bind(0, port)));
-    }
-
-    private static Optional<DatagramSocket> bind(int shift, int port) {
+    private static Optional<LocalAddresses> take(int shift) {
         try {
-            return Optional.of(new DatagramSocket(new InetSocketAddress(address(shift), port)));
+            DatagramSocket claim = new DatagramSocket(new InetSocketAddress(address(shift), CLAIM_PORT));
+            return Optional.of(new LocalAddresses(shift, Optional.of(claim)));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -96,13 +82,6 @@ public final class LocalAddresses implements AutoCloseable {
         return address(Math.floorMod(number + shift, ALL));
     }
 
-    /** All addresses at which it listens. */
-    List<String> all(Vip vip) {
-        return Stream.concat(Stream.of(of(vip)), unshifted.stream().map(any -> vip.localAddress()))
-                .distinct()
-                .toList();
-    }
-
     private static String address(int number) {
         return "127." + (1 + number / PER_PART / PER_PART) + "." + (1 + number / PER_PART % PER_PART) + "."
                 + (1 + number % PER_PART);
@@ -111,6 +90,5 @@ public final class LocalAddresses implements AutoCloseable {
     @Override
     public void close() {
         claim.ifPresent(DatagramSocket::close);
-        unshifted.ifPresent(DatagramSocket::close);
     }
 }

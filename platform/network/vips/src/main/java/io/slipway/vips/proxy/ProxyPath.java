@@ -57,7 +57,7 @@ public final class ProxyPath implements DataPath {
                 found.add(vip.key()
                         + " only leads to a task on this machine: a proxy would take the port that its tasks need");
             } else if (!vip.serving().isEmpty()) { // otherwise the system refuses clients at once
-                addresses.all(vip).forEach(address -> wanted.put(new Place(vip.key(), address), vip));
+                wanted.put(new Place(vip.key(), addresses.of(vip)), vip);
             }
         }
         List<Place> gone = ports.keySet().stream()
@@ -70,9 +70,7 @@ public final class ProxyPath implements DataPath {
             throw new UncheckedIOException(e);
         }
         wanted.keySet().removeAll(ports.keySet());
-        wanted.forEach((place, vip) -> listen(place, vip)
-                .filter(any -> place.address().equals(addresses.of(vip)))
-                .ifPresent(found::add));
+        wanted.forEach((place, vip) -> listen(place, vip).ifPresent(found::add));
         return found;
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
-import io.slipway.testing.Ports;
 import io.slipway.vips.table.Vip;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,15 +40,5 @@ class LocalAddressesTest {
             assertThat(run("copy", true)).isNotEqualTo(first.of(DB));
         }
         assertThat(run("copy", true)).isNotEqualTo(run("one", true));
-    }
-
-    @Test
-    void onlyTheFirstClusterAlsoListensWhereEarlierReleasesDid() {
-        int port = Ports.free();
-        try (LocalAddresses first = LocalAddresses.claim(folder.resolve("one"), false, port);
-                LocalAddresses second = LocalAddresses.claim(folder.resolve("two"), false, port)) {
-            assertThat(first.all(DB)).containsExactly(first.of(DB), "127.254.254.254");
-            assertThat(second.all(DB)).containsExactly(second.of(DB));
-        }
     }
 }

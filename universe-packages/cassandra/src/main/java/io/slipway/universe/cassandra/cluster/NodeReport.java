@@ -28,7 +28,7 @@ public record NodeReport(
         long freeBytes,
         boolean cleanupDue,
         boolean repairDue) {
-    /** The field of the response of {@code /ring}; nodes of earlier versions do not have it. */
+    /** The field of the response of {@code /ring}. */
     public static final String FIELD = "node";
 
     /** Copies. */
@@ -65,7 +65,7 @@ public record NodeReport(
                 ring.get("unreachable").texts(),
                 hints,
                 node.get("dataBytes").number(0),
-                node.get("freeBytes").number(Long.MAX_VALUE),
+                node.get("freeBytes").number(0),
                 node.get("cleanupDue").flag(false),
                 node.get("repairDue").flag(false));
     }

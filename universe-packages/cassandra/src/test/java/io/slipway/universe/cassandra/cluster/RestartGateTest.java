@@ -74,8 +74,5 @@ class RestartGateTest {
         assertThat(NodeReport.parse(
                         Json.parse(ring.with(NodeReport.FIELD, report.json()).toString())))
                 .isEqualTo(report("id-2", "NORMAL", List.of(SELF), Map.of("id-1", 4)));
-        assertThat(NodeReport.parse(ring).freeBytes())
-                .as("an earlier version does not report it")
-                .isEqualTo(Long.MAX_VALUE);
     }
 }

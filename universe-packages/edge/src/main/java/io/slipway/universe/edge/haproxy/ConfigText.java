@@ -24,7 +24,7 @@ final class ConfigText {
     static final String FOLDER = "EDGE_FOLDER";
 
     /** Lets a successor take over the listening sockets, with the connections that wait in them. */
-    static final String EXPOSED = "expose-fd listeners";
+    private static final String EXPOSED = "expose-fd listeners";
 
     /** Below its folder: all that a worker sees if edge runs as root. */
     static final String JAIL = "jail";

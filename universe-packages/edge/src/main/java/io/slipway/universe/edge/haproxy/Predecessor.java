@@ -17,7 +17,7 @@ public record Predecessor(Path folder) {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /**
-     * Asks each HAProxy of this user for its environment, which those of all releases have from their task.
+     * Asks each HAProxy of this user for its environment, which it has from its task.
      *
      * @param folders of the instances on this machine
      * @param identity the variables that it must have
@@ -44,13 +44,12 @@ public record Predecessor(Path folder) {
         return Pattern.compile("(?m)^backend \\S+:[0-9]").matcher(config()).find();
     }
 
-    /** The arguments with which a new HAProxy takes over its sockets. That of 0.3.0 only shares their ports. */
+    /** The arguments with which a new HAProxy takes over its sockets. None if it has ended. */
     List<String> takeOver() {
         AdminSocket socket = new AdminSocket(folder);
-        return config().contains(ConfigText.EXPOSED)
-                        && !socket.tryAsking("show info", PATIENCE).isEmpty()
-                ? List.of("-x", socket.file().toString())
-                : List.of();
+        return socket.tryAsking("show info", PATIENCE).isEmpty()
+                ? List.of()
+                : List.of("-x", socket.file().toString());
     }
 
     private String config() {

@@ -104,7 +104,7 @@ public final class CiAgents {
                 returns.add(reuse);
             }
         }
-        cluster.run("", "package", "uninstall", "jenkins-agents", "--wait", "--wipe");
+        cluster.run("", "package", "uninstall", "jenkins-agents", "--wait", "--wipe", "--yes");
         double overhead = percentile(overheads, 95);
         report(
                 String.format(

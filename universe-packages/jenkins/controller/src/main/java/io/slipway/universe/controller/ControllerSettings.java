@@ -18,7 +18,6 @@ import java.util.Map;
  * @param jvmOptions further options of its JVM ({@code JENKINS_JVM_OPTIONS})
  * @param plugins plugins to install ({@code JENKINS_PLUGINS}), as {@code name:version}
  * @param pinnedPlugins when to install the {@link PinnedPlugins} ({@code JENKINS_PINNED_PLUGINS})
- * @param updatePlugins whether the mode {@code auto} updates them ({@code JENKINS_UPDATE_PLUGINS})
  * @param pluginSource the source of plugins ({@code JENKINS_PLUGIN_SOURCE}): a URL or a folder
  * @param casc configuration as code, YAML ({@code JENKINS_CASC}); empty for none
  * @param url the URL for users ({@code JENKINS_URL}); empty for that of the front door
@@ -40,7 +39,6 @@ record ControllerSettings(
         List<String> jvmOptions,
         List<String> plugins,
         String pinnedPlugins,
-        boolean updatePlugins,
         String pluginSource,
         String casc,
         String url,
@@ -72,7 +70,6 @@ record ControllerSettings(
                 words(task.text("JENKINS_JVM_OPTIONS", "")),
                 words(task.text("JENKINS_PLUGINS", "").replace(',', ' ')),
                 task.text("JENKINS_PINNED_PLUGINS", "never"),
-                task.text("JENKINS_UPDATE_PLUGINS", "false").equals("true"),
                 task.text("JENKINS_PLUGIN_SOURCE", ""),
                 task.text("JENKINS_CASC", ""),
                 task.text("JENKINS_URL", ""),

@@ -72,7 +72,7 @@ final class PinnedPlugins {
             }
             Files.deleteIfExists(pending);
         }
-        return mode.equals("auto") && settings.updatePlugins() ? update(home, plugins) : "";
+        return mode.equals("auto") ? update(home, plugins) : "";
     }
 
     private static String few(List<String> missing) {

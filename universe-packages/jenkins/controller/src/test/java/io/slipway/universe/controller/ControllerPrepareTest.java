@@ -334,13 +334,10 @@ class ControllerPrepareTest {
         byte[] vulnerable = Files.readAllBytes(security);
         environment.put("JENKINS_PLUGIN_SOURCE", frontDoor.url() + "/plugins");
         environment.put("JENKINS_PINNED_PLUGINS", "auto");
-        assertThat(prepare()).isZero();
-        assertThat(security).as("with an earlier definition").hasBinaryContent(vulnerable);
-
-        environment.put("JENKINS_UPDATE_PLUGINS", "true");
         frontDoor.absentPlugin = "script-security";
         assertThat(prepare()).isZero();
         assertThat(file("launch/credentials")).contains("may lack security fixes");
+        assertThat(security).hasBinaryContent(vulnerable);
 
         frontDoor.absentPlugin = "";
         assertThat(prepare()).isZero();

@@ -6,7 +6,6 @@ import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Instance;
-import io.slipway.universe.kafka.quorum.QuorumState.Stage;
 import io.slipway.universe.kafka.quorum.StartRule.Peer;
 import java.net.URI;
 import java.time.Duration;
@@ -75,12 +74,7 @@ final class QuorumPeers {
                     .computeIfAbsent(address, base -> new NetworkTransport(URI.create(base), TIMEOUT, TIMEOUT))
                     .send(HttpRequest.get(QuorumState.PATH))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            return switch (response.status()) {
-                case 200 -> QuorumState.parse(response.body());
-                // An earlier version of this package, which had static quorums only.
-                case 404 -> Optional.of(new QuorumState(Stage.STATIC, List.of()));
-                default -> Optional.empty();
-            };
+            return response.status() == 200 ? QuorumState.parse(response.body()) : Optional.empty();
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         } catch (InterruptedException e) {

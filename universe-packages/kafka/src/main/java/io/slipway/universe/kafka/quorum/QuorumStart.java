@@ -126,7 +126,7 @@ public final class QuorumStart {
         return starts.stage() == Stage.STATIC && starts.controllers().isEmpty() ? counted(app) : Optional.of(starts);
     }
 
-    /** An earlier version of the package does not say how many voters there are, but Kafka does. */
+    /** The nodes of a static quorum do not say how many voters there are, but Kafka does. */
     private Optional<Starts> counted(AppState app) {
         for (Instance instance : app.instances()) {
             OptionalInt broker = instance.port("broker");

@@ -273,6 +273,6 @@ public final class Cluster {
     }
 
     DataGuard guard() {
-        return new DataGuard(client, caller.clock().now(), caller::note, true);
+        return new DataGuard(client, caller.clock().now(), caller::note);
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.deploy.apply.kinds;
 
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import java.util.List;
@@ -25,16 +26,16 @@ final class TopicKind extends PartKind {
                 topics, "name", topic -> only(topic, "partitions", "replicas").with(CONFIG, topic.get(CONFIG)));
     }
 
-    /** Brokers of 0.2.0 list no settings. */
+    /** Settings that are not known must not count as defaults, which may delete records. */
     @Override
     Json complete(String id, Json listed) {
-        return listed.get(CONFIG).isObject()
-                ? listed
-                : listed.with(
-                        CONFIG,
-                        client.service(service(id))
-                                .report("topic", Map.of("topic", name(id)))
-                                .get(CONFIG));
+        if (!listed.get(CONFIG).isObject()) {
+            throw new DeployException(service(id)
+                    + " does not list the settings of its topics;"
+                    + " update it with 'slipway package update kafka --app-id "
+                    + service(id) + "'.");
+        }
+        return listed;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.slipway.deploy.apply.kinds;
 
-import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
@@ -19,14 +18,10 @@ final class TrustKind extends ObjectKind {
     @Override
     Map<String, Json> read() {
         Map<String, Json> all = new TreeMap<>();
-        try {
+        if (cluster.hasLogins()) {
             client.accounts()
                     .trusts()
                     .forEach((name, row) -> all.put(name, only(row, FIELDS).with("lifetime", row.get("seconds"))));
-        } catch (ClientException e) {
-            if (e.status() != 404) { // a cluster without logins, or of an earlier release
-                throw e;
-            }
         }
         return all;
     }

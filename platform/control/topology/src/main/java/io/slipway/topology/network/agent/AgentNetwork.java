@@ -129,12 +129,6 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
         applySoon();
     }
 
-    void expectNoPlan() {
-        if (wanted.plan().isEmpty()) {
-            offer(NetworkPlan.OFF, "");
-        }
-    }
-
     NetworkPlan plan() {
         return wanted.plan().orElse(NetworkPlan.OFF);
     }

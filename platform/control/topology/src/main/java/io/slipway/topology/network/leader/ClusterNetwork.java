@@ -101,8 +101,7 @@ public final class ClusterNetwork {
             return;
         }
         publish(durable);
-        if (shell.formatLevel() >= shell.firstLevel()
-                && !withLabels(core.state()).equals(core.state())) {
+        if (!withLabels(core.state()).equals(core.state())) {
             CompletableFuture<?> unused = change(this::withLabels);
         }
     }

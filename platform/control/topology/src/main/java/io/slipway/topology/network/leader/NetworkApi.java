@@ -21,7 +21,6 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.RecordFields;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
@@ -183,9 +182,6 @@ public final class NetworkApi {
         });
         Router router = ROUTES.router(api)
                 .onFailure(IllegalArgumentException.class, HttpError.as(400))
-                .onFailure(
-                        FormatLevelException.class,
-                        e -> HttpResponse.error(409, e.code(), String.valueOf(e.getMessage())))
                 .onFailure(NotLeadingException.class, RetryResponses::unavailable)
                 .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
         return Started.serving(router).withHealth(upkeep::health).withClose(() -> {

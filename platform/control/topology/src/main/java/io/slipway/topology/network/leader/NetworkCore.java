@@ -2,11 +2,9 @@ package io.slipway.topology.network.leader;
 
 import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
-import io.slipway.runtime.format.Since;
 import io.slipway.topology.network.plan.NetworkPlan;
 
 /** The network in the log. Changed on its event loop only; any thread can read the {@link #state}. */
-@Since(level = 3, feature = "the container network")
 final class NetworkCore implements Core<NetworkState.Changed> {
     private static final StoredCodec CODEC =
             new StoredCodec(NetworkPlan.JSON, "the network", "version").with("changed", NetworkState.Changed.class);

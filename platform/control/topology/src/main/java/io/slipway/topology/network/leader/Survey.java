@@ -146,7 +146,7 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
                         address,
                         Optional.empty(),
                         unable
-                                ? "its agent is of an earlier release, or a part of 'slipway up'"
+                                ? "its agent is a part of 'slipway up'"
                                 : "its agent does not answer: "
                                         + Json.parse(response.body())
                                                 .path("message")

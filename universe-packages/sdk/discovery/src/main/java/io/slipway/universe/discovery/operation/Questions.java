@@ -10,8 +10,8 @@ import java.util.Set;
 /**
  * Operations that only look: whether a node may stop now, whether it has caught up after a start, whether the data of
  * another node has copies elsewhere, and why a node that was scaled in has not left yet. A plan asks them before and
- * after it changes a node. Reports such as {@code show-topics} are for commands. A client of a store is asked whether a
- * volume of that store may be restored under it. Anybody may ask, because the answer changes nothing.
+ * after it changes a node. Reports such as {@code show-topics} are for commands. Anybody may ask, because the answer
+ * changes nothing.
  */
 final class Questions {
     /** Below it, each question is served by its name. */
@@ -20,8 +20,7 @@ final class Questions {
     /** How the names of reports begin, which return JSON for a command. */
     private static final String REPORT = "show-";
 
-    private static final Set<String> NAMES =
-            Set.of("may-stop", "in-sync", "up-to-date", "may-replace", "has-left", "may-restore");
+    private static final Set<String> NAMES = Set.of("may-stop", "in-sync", "up-to-date", "may-replace", "has-left");
 
     private final Map<String, NodeOperation> operations;
 
