@@ -54,6 +54,7 @@ final class CommitPipeline {
     private final Appends appends = new Appends();
     private final EntryKeys keys = new EntryKeys();
     private final Snapshots snapshots;
+    private final ControlChannel control;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> RaftLog.daemon("log", task));
     private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
 
@@ -62,7 +63,6 @@ final class CommitPipeline {
 
     private @Nullable LogFolder folder;
     private @Nullable RatisMember member;
-    private volatile @Nullable StoredLevel level;
 
     /** Starts the {@link LevelMigration} of a term; empty if the log needs none. */
     private LongFunction<Optional<CompletableFuture<Void>>> migration = any -> Optional.empty();
@@ -88,6 +88,7 @@ final class CommitPipeline {
         this.awaited = awaited;
         this.errors = errors;
         this.snapshots = new Snapshots(this, snapshotAfterBytes);
+        this.control = new ControlChannel(snapshots);
     }
 
     Channel join(String name, LogListener listener) {
@@ -102,39 +103,28 @@ final class CommitPipeline {
 
     /** Stores the format level in the log from now on. */
     void keepLevel(StoredLevel stored) {
-        join(StoredLevel.NAME, stored);
-        level = stored;
+        locked(() -> control.open(stored, join(StoredLevel.NAME, stored)));
     }
 
     int formatLevel() {
-        StoredLevel stored = level;
-        return stored == null ? FormatLevel.LATEST : stored.current();
+        return control.formatLevel();
     }
 
     boolean isFounding() {
-        StoredLevel stored = level;
-        return stored != null && stored.isFounding();
+        return control.isFounding();
     }
 
     /** Appends the latest level; completes when that is committed. */
     CompletableFuture<Void> raiseLevel() {
-        return appendLevel(StoredLevel.encode(FormatLevel.LATEST));
+        synchronized (lock) {
+            return control.appendLevel(term, FormatLevel.LATEST);
+        }
     }
 
     /** Appends a level, if this member still leads in that term. */
     CompletableFuture<Void> raiseLevel(long inTerm, int to) {
-        return appendLevel(inTerm, StoredLevel.encode(to));
-    }
-
-    private CompletableFuture<Void> appendLevel(byte[] record) {
         synchronized (lock) {
-            return appendLevel(term, record);
-        }
-    }
-
-    private CompletableFuture<Void> appendLevel(long inTerm, byte[] record) {
-        synchronized (lock) {
-            return Objects.requireNonNull(channels.get(StoredLevel.NAME)).append(inTerm, List.of(record));
+            return control.appendLevel(inTerm, to);
         }
     }
 
@@ -147,34 +137,20 @@ final class CommitPipeline {
     CompletableFuture<Void> fill(String newKey, int bytes) {
         synchronized (lock) {
             keys.writeWith(newKey, bytes);
-            return appendLevel(StoredLevel.encode(formatLevel()));
+            return control.appendLevel(term, formatLevel());
         }
     }
 
     /** Asks all members for a snapshot; completes when the request is committed. */
     CompletableFuture<Void> requestSnapshots() {
-        return appendLevel(new byte[0]);
-    }
-
-    private void applyAppend(String channel, List<byte[]> records) {
-        applyLevel(channel, records);
-        if (channel.equals(StoredLevel.NAME) && records.get(0).length == 0) {
-            snapshots.request();
-        }
-    }
-
-    private void applyLevel(String channel, List<byte[]> records) {
-        StoredLevel stored = level;
-        if (stored != null && channel.equals(StoredLevel.NAME)) {
-            records.forEach(record -> stored.apply(record, Objects.requireNonNull(folder)));
+        synchronized (lock) {
+            return control.requestSnapshots(term);
         }
     }
 
     /** @throws LogException if a later version has written the snapshot */
     private void admit(Snapshot snapshot) {
-        Snapshot.State state = snapshot.of(StoredLevel.NAME);
-        applyLevel(StoredLevel.NAME, List.of(state.bytes()));
-        applyLevel(StoredLevel.NAME, state.records());
+        control.restore(snapshot, Objects.requireNonNull(folder));
         refuseUnknown(snapshot.states().keySet());
         empty = snapshot.states().isEmpty();
         keys.found(snapshot.key());
@@ -362,10 +338,11 @@ final class CommitPipeline {
         applied = applied.after(stamp, foundInTerm, index);
         empty = false;
         keys.found(Entry.keyOf(bytes));
+        LogFolder in = Objects.requireNonNull(folder);
         List<Appends.Unit> own = appends.committed(stamp);
         if (own == null) {
             Entry entry = Entry.decode(bytes, cipher);
-            entry.appends().forEach(append -> applyAppend(append.channel(), append.records()));
+            entry.appends().forEach(append -> control.apply(append.channel(), append.records(), in));
             if (delivering && !closing) {
                 deliver(entry, index);
             }
@@ -373,7 +350,7 @@ final class CommitPipeline {
         }
         Map<Channel, List<Appends.Unit>> byChannel = new LinkedHashMap<>();
         for (Appends.Unit unit : own) {
-            applyAppend(unit.channel.name(), unit.records);
+            control.apply(unit.channel.name(), unit.records, in);
             byChannel.computeIfAbsent(unit.channel, unused -> new ArrayList<>()).add(unit);
             snapshots.committed(unit, applied);
         }
@@ -452,10 +429,8 @@ final class CommitPipeline {
             term = newTerm;
             appends.begin(newTerm);
             keys.writeWith(keys.committed(), 0);
-            StoredLevel stored = level;
-            if (stored != null && empty) {
+            if (empty && control.founding(true)) {
                 cipher.keys().forEach(newer -> keys.writeWith(newer, 0));
-                stored.founding(true);
                 var unused = raiseLevel();
             }
             LOG.info("became leader in term {} at entry {}", newTerm, applied.index());
@@ -491,7 +466,7 @@ final class CommitPipeline {
             String why = "leadership was lost during the write: " + of.lostBecause(term)
                     + ". The write may have taken effect";
             term = -1;
-            Optional.ofNullable(level).ifPresent(stored -> stored.founding(false));
+            control.founding(false);
             snapshots.giveUp();
             appends.drop().forEach(unit -> refuse(unit, why));
             if (closing) {
