@@ -41,6 +41,16 @@ class ComposeTest {
     }
 
     @Test
+    void aClusterWithoutLoginsHasNoPoliciesAndTakesTheFile() {
+        answer("GET /system/v1/policies/effective", 409, "{'message':'this cluster has no logins'}");
+
+        CommandRun.withInput(door, WEB, "deploy", "-f", "-", "--dry-run");
+
+        assertThat(door.asked).anyMatch(request -> request.path().equals("/system/v1/policies/effective"));
+        assertThat(door.bodies("POST /slipway/v1/releases")).hasSize(1);
+    }
+
+    @Test
     void aVariableCannotChangeTheStructureOfYaml() {
         CommandRun.withInput(
                 door,

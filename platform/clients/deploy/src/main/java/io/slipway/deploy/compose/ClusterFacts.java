@@ -113,12 +113,12 @@ record ClusterFacts(
                 .toList();
     }
 
-    /** A cluster without logins has no users and no policies, and one with them may hide things. */
+    /** A cluster without logins has no users (404) and no policies (409), and one with them may hide things. */
     static <T> T ifOffered(Supplier<T> request, T otherwise) {
         try {
             return request.get();
         } catch (ClientException e) {
-            if (e.status() == 403 || e.status() == 404) {
+            if (e.status() == 403 || e.status() == 404 || e.status() == 409) {
                 return otherwise;
             }
             throw e;
