@@ -17,7 +17,7 @@ cp target/greeting.jar "$artifact"
 
 release() { # stage, instances
   slipway deploy -f "app${POSTGRESQL:+-postgresql}.json" ${POSTGRESQL:+--var POSTGRESQL} \
-    --auto-rollback --commit "$commit" --artifact target/greeting.jar \
+    --commit "$commit" --artifact target/greeting.jar \
     --var stage="$1" --var instances="$2" --var artifact="file:$artifact"
 }
 

@@ -20,7 +20,7 @@ class CommandLine implements Serializable {
      * {@code slipway deploy}.
      *
      * @param options file; optional: vars (a map), varFile, artifact (a file) or artifactSha256, timeout,
-     *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve,
+     *     autoRollback (default: where that cannot harm data), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve,
      *     agent, stash, inputId, job, strict
      */
     static String deploy(Map options) {
@@ -33,7 +33,8 @@ class CommandLine implements Serializable {
         words += option('--artifact', options.artifact)
         words += option('--artifact-sha256', options.artifactSha256)
         words += option('--timeout', options.timeout)
-        words += flag('--auto-rollback', options.autoRollback != false)
+        words += flag('--auto-rollback', options.autoRollback)
+        words += flag('--no-auto-rollback', options.autoRollback == false)
         words += flag('--force', options.force) + flag('--strict', options.strict)
         words += option('--job', options.job)
         return quoted(words + staging(options))

@@ -179,7 +179,7 @@ class ApprovalTest {
                 assertThat(run(line)).isEqualTo("SUCCESS");
             }
         }
-        String deploy = "slipway deploy -f app.json --auto-rollback --strategy canary --steps ";
+        String deploy = "slipway deploy -f app.json --strategy canary --steps ";
         assertThat(build.log())
                 .containsSubsequence(
                         "checkout scm",

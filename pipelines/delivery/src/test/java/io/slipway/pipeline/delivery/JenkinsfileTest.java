@@ -45,12 +45,12 @@ class JenkinsfileTest {
                         "curl -fsS --netrc-optional --upload-file target/greeting.jar " + artifact,
                         "[Staging]",
                         "slipway deploy -f app.json --var stage=staging --var instances=1 --var artifact=" + artifact
-                                + " --artifact-sha256 " + SHA + " --timeout 5m --auto-rollback",
+                                + " --artifact-sha256 " + SHA + " --timeout 5m",
                         "[Smoke test]",
                         "./smoke.sh /staging/greeting \"$GIT_COMMIT\"",
                         "[Production]",
                         "slipway deploy -f app.json --var stage=production --var instances=2 --var artifact=" + artifact
-                                + " --artifact-sha256 " + SHA + " --timeout 10m --auto-rollback",
+                                + " --artifact-sha256 " + SHA + " --timeout 10m",
                         "[Check production]",
                         "./smoke.sh /production/greeting \"$GIT_COMMIT\"");
     }
@@ -91,15 +91,23 @@ class JenkinsfileTest {
     @Test
     void quotesSpecialCharacters() {
         assertThat(step("slipwayDeploy", Map.of("file", "my app.json", "vars", Map.of("text", "it's $5"))))
-                .isEqualTo("slipway deploy -f 'my app.json' --var 'text=it'\\''s $5' --auto-rollback");
+                .isEqualTo("slipway deploy -f 'my app.json' --var 'text=it'\\''s $5'");
         assertThat(step("slipwayRollback", Map.of("app", "/a", "to", "2026-01-31T12:00:00.000Z")))
                 .isEqualTo("slipway app rollback /a --to 2026-01-31T12:00:00.000Z");
     }
 
     @Test
+    void passesAChoiceAboutTheRollbackOn() {
+        assertThat(step("slipwayDeploy", Map.of("file", "a", "autoRollback", true)))
+                .isEqualTo("slipway deploy -f a --auto-rollback");
+        assertThat(step("slipwayDeploy", Map.of("file", "a", "autoRollback", false)))
+                .isEqualTo("slipway deploy -f a --no-auto-rollback");
+    }
+
+    @Test
     void passesStrictOn() {
         assertThat(step("slipwayDeploy", Map.of("file", "a", "strict", true)))
-                .isEqualTo("slipway deploy -f a --auto-rollback --strict");
+                .isEqualTo("slipway deploy -f a --strict");
     }
 
     @Test

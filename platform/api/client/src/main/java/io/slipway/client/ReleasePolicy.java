@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  * The settings of a release.
  *
  * @param strategy how new instances replace old ones, such as {@code rolling}
- * @param autoRollback whether to roll back if the release fails or exceeds its time limit
+ * @param autoRollback whether to roll back if the release fails or exceeds its time limit; see
+ *     {@link #withRollbackOpen}
  * @param timeout the time limit, for the release and again for a rollback
  * @param maxFailures the release fails after this number of failed tasks of the new version; 0 for no limit
  * @param minRunning how long the instances of an app without health checks have to run until it counts as live
@@ -21,6 +22,8 @@ public record ReleasePolicy(
     /** They are sent in the query. */
     private static final String PARAMETERS = "parameters";
 
+    private static final String OPEN = "rollbackOpen";
+
     /** With the usual steps and checks of its strategy. */
     public ReleasePolicy(
             String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning) {
@@ -30,7 +33,8 @@ public record ReleasePolicy(
     Json json() {
         return staging.with(PARAMETERS, Json.MISSING)
                 .with("strategy", strategy)
-                .with("autoRollback", autoRollback)
+                .with(OPEN, Json.MISSING)
+                .with("autoRollback", isRollbackOpen() ? Json.MISSING : Json.of(autoRollback))
                 .with("timeoutSeconds", seconds(timeout))
                 .with("maxFailures", maxFailures)
                 .with("minRunningSeconds", seconds(minRunning));
@@ -44,6 +48,19 @@ public record ReleasePolicy(
     /** With jobs that have to succeed before requests move, as in the field {@code jobs} of the API. */
     public ReleasePolicy withJobs(List<Json> jobs) {
         return with("jobs", jobs.isEmpty() ? Json.MISSING : Json.array(jobs));
+    }
+
+    /**
+     * With true, the cluster decides in place of {@link #autoRollback}: it rolls back if there is a working earlier
+     * version, and no changed app writes to a volume.
+     */
+    public ReleasePolicy withRollbackOpen(boolean open) {
+        return with(OPEN, open ? Json.of(true) : Json.MISSING);
+    }
+
+    /** As {@link #withRollbackOpen} has set it. */
+    public boolean isRollbackOpen() {
+        return staging.get(OPEN).flag(false);
     }
 
     /** With {@code auto}, {@code replace} or {@code keep}: what a new commit alone does to the tasks. */

@@ -181,7 +181,9 @@ public final class AppRequests {
             throw ValidationFailure.notValid("/apps", "must not be empty");
         }
         try {
-            return release(json.path("apps"), policy, podRules).withJobs(jobs);
+            return release(json.path("apps"), policy, podRules)
+                    .withJobs(jobs)
+                    .withRollbackOpen(!json.hasNonNull("autoRollback"));
         } catch (ValidationFailure e) {
             throw e.below("/apps");
         }

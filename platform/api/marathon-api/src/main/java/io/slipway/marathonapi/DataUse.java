@@ -47,6 +47,18 @@ public record DataUse(
                 : new DataUse(use.named, use.ownNames, use.engineVolumes, Set.of(), use.exclusive);
     }
 
+    /** Whether its tasks may write data that outlasts them. */
+    public static boolean isWrittenBy(RunSpec spec) {
+        return spec.isResident() || volumes(spec).stream().anyMatch(DataUse::isWritten);
+    }
+
+    private static boolean isWritten(Volume volume) {
+        return volume instanceof Volume.Host host
+                ? !host.readOnly() && host.hostPath().startsWith("/") && !isOfMachine(host.hostPath())
+                : (volume instanceof Volume.Named named && !named.readOnly())
+                        || (volume instanceof Volume.External external && !external.readOnly());
+    }
+
     /** Whether a path of a node or an image is one that programs keep no data in. */
     public static boolean isOfMachine(String path) {
         return OF_MACHINE.matcher(path).matches();

@@ -62,6 +62,11 @@ public record ReleasePolicy(
         return new ReleasePolicy(strategy, autoRollback, timeout, maxFailures, minRunning, other);
     }
 
+    /** With a rollback after a failure. */
+    public ReleasePolicy rollingBack() {
+        return new ReleasePolicy(strategy, true, timeout, maxFailures, minRunning, staging);
+    }
+
     /** Reads what {@link #write} wrote. */
     public static ReleasePolicy read(JsonNode json) {
         Findings findings = new Findings();

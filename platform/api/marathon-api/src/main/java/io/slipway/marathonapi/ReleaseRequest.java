@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  *
  * @param apps whole definitions; with the pods at least one
  * @param versions the versions that definitions name, as those do that were read from the history
+ * @param rollbackOpen whether it leaves it to the masters whether a failure is rolled back
  */
 public record ReleaseRequest(
         List<AppUpdate> apps,
@@ -18,7 +19,8 @@ public record ReleaseRequest(
         ReleasePolicy policy,
         Map<PathId, Instant> versions,
         List<ReleaseJob> jobs,
-        Choices choices) {
+        Choices choices,
+        boolean rollbackOpen) {
     /**
      * What the query of the request says.
      *
@@ -53,7 +55,7 @@ public record ReleaseRequest(
     /** Without jobs. */
     public ReleaseRequest(
             List<AppUpdate> apps, List<PodDefinition> pods, ReleasePolicy policy, Map<PathId, Instant> versions) {
-        this(apps, pods, policy, versions, List.of(), Choices.USUAL);
+        this(apps, pods, policy, versions, List.of(), Choices.USUAL, false);
     }
 
     /** For definitions that name no version. */
@@ -69,11 +71,15 @@ public record ReleaseRequest(
 
     /** With jobs that have to succeed first. */
     public ReleaseRequest withJobs(List<ReleaseJob> others) {
-        return new ReleaseRequest(apps, pods, policy, versions, others, choices);
+        return new ReleaseRequest(apps, pods, policy, versions, others, choices, rollbackOpen);
     }
 
     /** With the choices that are not part of the body of the request. */
     public ReleaseRequest with(Choices others) {
-        return new ReleaseRequest(apps, pods, policy, versions, jobs, others);
+        return new ReleaseRequest(apps, pods, policy, versions, jobs, others, rollbackOpen);
+    }
+
+    ReleaseRequest withRollbackOpen(boolean open) {
+        return new ReleaseRequest(apps, pods, policy, versions, jobs, choices, open);
     }
 }

@@ -32,7 +32,7 @@ public final class DeployOptions {
     private @Nullable Duration holdTimeout;
     private List<String> steps = List.of();
     private List<String> checks = List.of();
-    private boolean autoRollback;
+    private @Nullable Boolean autoRollback;
     private boolean untilHold;
     private boolean force;
     private boolean strict;
@@ -118,7 +118,7 @@ public final class DeployOptions {
         return this;
     }
 
-    /** Rolls a failed release back. A folder always does. */
+    /** Whether a failed rolling release is rolled back. Without a choice, it is where that cannot harm data. */
     public DeployOptions autoRollback(boolean value) {
         autoRollback = value;
         return this;

@@ -86,14 +86,14 @@ class ReleaseAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {APP, POD})
     void withoutARollbackItFailsAndSaysWhy(String first) {
-        ReleaseStatus end = release(first, "", first.replace("one", "two"), "g", "5");
+        ReleaseStatus end = release(first, "'autoRollback':false,", first.replace("one", "two"), "g", "5");
 
         assertThat(end.state()).isEqualTo(State.FAILED);
         assertThat(end.problem().message()).startsWith("/web answers worse than before at shop.test");
     }
 
     @ParameterizedTest
-    @CsvSource({"g,5,FAILED", "g,g,LIVE", "5,5,LIVE"})
+    @CsvSource({"g,5,ROLLED_BACK", "g,g,LIVE", "5,5,LIVE"})
     void soItDoesIfTheRouteGetsAnotherHost(String before, String after, State end) {
         hostAfter = "a.test";
         assertThat(release(APP, "", APP.replace("shop.test", "a.test,shop.test"), before, after)

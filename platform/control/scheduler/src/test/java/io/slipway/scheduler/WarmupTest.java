@@ -69,14 +69,14 @@ class WarmupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "'autoRollback':true,"})
+    @ValueSource(strings = {"", "'autoRollback':false,"})
     void aVersionThatEndsAtOnceStopsNothing(String policy) {
         listening.add("new");
         cluster.master.tasks.behaviour =
                 task -> "new".equals(task.command().value()) ? FakeTasks.Behaviour.FAIL : FakeTasks.Behaviour.RUN;
         change(policy, WEB);
         FakeTasks.FakeTask old = releases.tasks().get(0);
-        assertThat(releases.end().state()).isEqualTo(policy.isEmpty() ? State.FAILED : State.ROLLED_BACK);
+        assertThat(releases.end().state()).isEqualTo(policy.isEmpty() ? State.ROLLED_BACK : State.FAILED);
         assertThat(commandsAfter(120)).contains("old");
         assertThat(old.live()).isTrue();
     }

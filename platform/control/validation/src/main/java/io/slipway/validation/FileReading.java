@@ -155,7 +155,9 @@ final class FileReading implements Submitter, ClusterView {
                         "maxFailures",
                         Objects.requireNonNullElseGet(
                                 policy.maxFailures(), () -> Integer.valueOf(ReleaseField.usual("maxFailures"))))
-                .with("autoRollback", policy.autoRollback())
+                .with(
+                        "autoRollback",
+                        Optional.ofNullable(policy.autoRollback()).map(Json::of).orElse(Json.MISSING))
                 .with("jobs", jobs.isEmpty() ? Json.MISSING : Json.array(jobs))
                 .with("apps", Json.array(desired.apps()));
         return result(translated.kind().noun(), sent.json(), release, parameters);

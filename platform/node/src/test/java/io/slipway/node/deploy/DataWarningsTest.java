@@ -84,6 +84,22 @@ class DataWarningsTest {
     }
 
     @Test
+    void aFailedReleaseGoesBackUnlessTheFileOrAnOptionKeepsIt() throws IOException {
+        String idle = "{id: /back, cmd: one, instances: 0}";
+        String huge = "{id: /back, cmd: two, instances: 1, cpus: 5000%s}";
+        String keeps = ", release: {autoRollback: false}";
+        String options = " --timeout 1s --force";
+        deploy(0, idle, "");
+        assertThat(deploy(4, huge.formatted(""), options)).contains("It is rolled back");
+        deploy(4, huge.formatted(keeps), options + " --auto-rollback");
+        deploy(3, huge.formatted(keeps), options);
+        deploy(0, idle, " --force");
+        deploy(3, huge.formatted(""), options + " --no-auto-rollback");
+        assertThat(deploy(3, huge.formatted(", mem: 64"), options)).contains("no earlier version was working");
+        run(0, "app remove /back --force");
+    }
+
+    @Test
     void aFailedApplyNamesTheSecretThatItHasChanged() throws IOException {
         run(0, "team create builds --account one --account two");
         Path files = Files.createDirectory(folder.resolve("shop"));

@@ -127,9 +127,8 @@ class ReleaseHostsSystemTest {
                 "echo one >index.html",
                 "mkdir cgi-bin; cd cgi-bin; printf '%s\\n' '#!/bin/sh' 'echo HTTP/1.1 500 Failed; echo' >index.cgi; chmod +x index.cgi; cd ..");
         underLoad(() -> {
-            assertThat(deploy(4, QUICK.replace("index.html", "other.html"), "--auto-rollback"))
-                    .contains("a status such as 404");
-            assertThat(deploy(1, failing, ""))
+            assertThat(deploy(4, QUICK.replace("index.html", "other.html"), "")).contains("a status such as 404");
+            assertThat(deploy(1, failing, "--no-auto-rollback"))
                     .contains("answers worse than before at localhost", "requests have failed");
             Await.despiteErrors(
                     "the problem",

@@ -176,7 +176,8 @@ class ShopSystemTest {
     }
 
     private void rollingAndBack() throws IOException {
-        assertThat(release("errors", 1)).contains("answers worse than before", "nothing was rolled back");
+        assertThat(release("errors", 1, "--no-auto-rollback"))
+                .contains("answers worse than before", "nothing was rolled back");
         assertThat(answers()).containsOnly("500 errors");
         cluster.cli("app", "rollback", "/shop/api");
         assertThat(answers()).containsOnly("200 third");

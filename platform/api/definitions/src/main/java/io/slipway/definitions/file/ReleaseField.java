@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The field {@code release} of a file. Pure.
  *
+ * @param autoRollback null leaves it to the cluster
  * @param maxFailures null for the command's default
  * @param staging steps, checks and their times, as the API has them
  * @param onNewCommit null for the command's default
  */
 public record ReleaseField(
         String strategy,
-        boolean autoRollback,
+        @Nullable Boolean autoRollback,
         Duration timeout,
         @Nullable Integer maxFailures,
         Json staging,
@@ -51,8 +52,9 @@ public record ReleaseField(
         }
         return new ReleaseField(
                 strategy,
-                field.get("autoRollback").flag(Boolean.parseBoolean(usual("autoRollback")))
-                        || !strategy.equals(ROLLING),
+                field.get("autoRollback").isMissing()
+                        ? null
+                        : field.get("autoRollback").flag(false),
                 Objects.requireNonNullElse(
                         time(field.get("timeout")), Duration.ofSeconds(Long.parseLong(usual("timeout")))),
                 field.get("maxFailures").number().map(BigDecimal::intValue).orElse(null),

@@ -199,7 +199,7 @@ final class CiDemo {
             return variables() + """
                 commit=$(cat "$ARTIFACTS/latest")
                 jar=$ARTIFACTS/$commit/greeting.jar
-                slipway deploy -f "$ARTIFACTS/$commit/app.json" --auto-rollback \\
+                slipway deploy -f "$ARTIFACTS/$commit/app.json" \\
                   --commit "$commit" --artifact "$jar" --var stage=demo --var instances=1 --var artifact="file:$jar"
                 """;
         }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
                     + " $${PORT0}, are not replaced. Write $$$${name} for a literal $${name}.",
             "%nExamples:",
             "  slipway deploy -f app.json",
-            "  slipway deploy -f app.json --var version=1.4.2 --artifact target/cart.jar --auto-rollback",
+            "  slipway deploy -f app.json --var version=1.4.2 --artifact target/cart.jar",
             "  slipway deploy -f app.json --strategy canary --steps 5:2m,50:manual --check error-rate --check latency",
             "  slipway deploy -f app.json --strategy blue-green --check 'command: ./smoke-test.sh'",
             "  slipway deploy -f app.json --job './migrate.sh' --strategy canary",
@@ -50,11 +50,6 @@ public final class DeployCommand extends ApiCommand {
 
     @Mixin
     private VariableOptions variables = new VariableOptions();
-
-    @Option(
-            names = "--auto-rollback",
-            description = "Roll back to the previous version if the new one fails or is not live in time.")
-    private boolean rollBack;
 
     @Option(
             names = "--artifact",
@@ -99,11 +94,7 @@ public final class DeployCommand extends ApiCommand {
 
     @Override
     protected void run() {
-        DeployOptions chosen = options.chosen()
-                .autoRollback(rollBack)
-                .job(job)
-                .registry(registry)
-                .prune(removeOrphans);
+        DeployOptions chosen = options.chosen().job(job).registry(registry).prune(removeOrphans);
         variables.addTo(chosen, context(), artifactSha256());
         compose.addTo(chosen);
         options.run(deployer().files(files, chosen));

@@ -43,6 +43,13 @@ public final class ReleaseOptions {
                             + " the same is known to run, and apply keeps all.")
     private @Nullable String onNewCommit;
 
+    @Option(
+            names = "--auto-rollback",
+            negatable = true,
+            description = "Whether a rolling release that fails or is late goes back to the previous version."
+                    + " Default: if that version worked, and no changed app writes to a volume.")
+    private @Nullable Boolean rollBack;
+
     @Mixin
     private StagingOptions staging = new StagingOptions();
 
@@ -65,6 +72,9 @@ public final class ReleaseOptions {
                 .untilHold(untilHold)
                 .force(force);
         staging.addTo(options);
+        if (rollBack != null) {
+            options.autoRollback(rollBack);
+        }
         return options;
     }
 

@@ -41,7 +41,7 @@ final class ClusterRelease {
      * Called when the process is being terminated. Decides immediately what happens to the release, and returns a
      * description of it.
      *
-     * @param rollBack whether to roll back
+     * @param rollBack whether to roll back, unless the cluster has decided that this release is not
      */
     String interrupt(boolean rollBack) {
         Release release = started;
@@ -49,7 +49,9 @@ final class ClusterRelease {
             return "it is unknown whether the release has started; check with 'slipway release list'";
         }
         Release present = client.releases().get(release.id());
-        if (!rollBack || !present.state().equals(Release.DEPLOYING)) {
+        if (!rollBack
+                || !present.json().get("autoRollback").flag(true)
+                || !present.state().equals(Release.DEPLOYING)) {
             return describe(present);
         }
         Release back = client.releases().abort(release.id(), true);

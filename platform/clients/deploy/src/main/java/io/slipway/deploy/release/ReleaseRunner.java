@@ -48,6 +48,7 @@ final class ReleaseRunner {
     private final Consumer<Release> onStart;
     private final String url;
     private final Request request;
+    private final ReleasePolicy sent;
     private final ProgressLog log;
     private final ReleaseWatcher watch;
     private final Map<String, App> before = new LinkedHashMap<>();
@@ -78,6 +79,7 @@ final class ReleaseRunner {
         this.watch = outageRetry.retry(() -> new ReleaseWatcher(caller, client, log, request.desired.ids()));
         this.url = publicUrl(releaser.url().split(",", 2)[0].strip()).replaceAll("/+$", "");
         watch.last().apps().forEach(app -> before.put(app.id(), app));
+        this.sent = before.isEmpty() ? releaser.terms().forNewApps(request.policy) : request.policy;
         Specification counted = request.desired.keepingInstances(before);
         if (!request.policy.strategy().equals("rolling")) {
             clusterWarnings
@@ -173,8 +175,8 @@ final class ReleaseRunner {
                                     .anyMatch(app -> !app.deployments().isEmpty()))) {
                 abortOthers();
             }
-            ReleasePlan plan = clusterWarnings.sifted(() ->
-                    new ReleasePlan(release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft)
+            ReleasePlan plan = clusterWarnings.sifted(
+                    () -> new ReleasePlan(release.start(desired, sent, request.force, outageRetry::hasTimeLeft)
                             .json()));
             Release started = new Release(plan.json());
             onStart.accept(started);
@@ -262,6 +264,12 @@ final class ReleaseRunner {
         failedTasks.forEach(this::report);
         NotUndone.jobs(now).forEach(line -> log.detail("warning: " + line));
         boolean rollsBack = now.deployments().size() > 1;
+        if (sent.isRollbackOpen()
+                && !before.isEmpty()
+                && !now.json().get("autoRollback").flag(true)) {
+            log.detail("it stays as it is: no earlier version was working, or that would meet data in a volume"
+                    + " that the new one may have changed");
+        }
         DeployException failure = rollsBack
                 ? rolledBack(now, reason)
                 : new DeployException(

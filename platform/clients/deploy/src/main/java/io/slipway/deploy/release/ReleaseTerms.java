@@ -46,7 +46,7 @@ public final class ReleaseTerms {
             @Nullable String strategy,
             @Nullable String onNewCommit,
             Json staging,
-            boolean autoRollback,
+            @Nullable Boolean autoRollback,
             boolean untilHold,
             boolean force,
             boolean strict,
@@ -110,6 +110,11 @@ public final class ReleaseTerms {
         return absent.apply(chosen.strict || ofFolder ? policy.strict() : policy);
     }
 
+    /** For apps that are all new. A folder removes them if they fail, since they would hold up its next run. */
+    ReleasePolicy forNewApps(ReleasePolicy policy) {
+        return ofFolder ? policy.withRollbackOpen(false) : policy;
+    }
+
     /** Empty leaves it to the cluster. */
     Optional<String> onNewCommit() {
         return Stream.of(chosen.onNewCommit, ofFile().onNewCommit(), ofFolder ? "keep" : null)
@@ -140,14 +145,16 @@ public final class ReleaseTerms {
         }
         stages.putAll(chosen.staging.fields());
         int usualFailures = expectsRestarts ? 20 : Integer.parseInt(ReleaseField.usual("maxFailures"));
+        Boolean back = chosen.autoRollback == null ? ofFile().autoRollback() : chosen.autoRollback;
         ReleasePolicy policy = new ReleasePolicy(
-                strategy,
-                chosen.autoRollback || ofFolder || staged || ofFile().autoRollback(),
-                timeout(),
-                Objects.requireNonNullElse(
-                        chosen.maxFailures, Objects.requireNonNullElse(ofFile().maxFailures(), usualFailures)),
-                SETTLE_TIME,
-                Json.object(stages));
+                        strategy,
+                        staged || Objects.requireNonNullElse(back, true),
+                        timeout(),
+                        Objects.requireNonNullElse(
+                                chosen.maxFailures, Objects.requireNonNullElse(ofFile().maxFailures(), usualFailures)),
+                        SETTLE_TIME,
+                        Json.object(stages))
+                .withRollbackOpen(back == null && !staged);
         return completed(onNewCommit().map(policy::onNewCommit).orElse(policy));
     }
 }

@@ -15,6 +15,7 @@ import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
+import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.Split;
@@ -48,7 +49,9 @@ final class StagedRequests {
                 .flatMap(app -> Stream.of(app.before(), app.after()))
                 .toList();
         if (staging == null || present.isEmpty()) {
-            return request.policy();
+            return request.rollbackOpen() && canGoBack(changes, core)
+                    ? request.policy().rollingBack()
+                    : request.policy();
         }
         if (staging.steps().stream().anyMatch(Staging.Step::approval)) {
             stopped(changes).findFirst().ifPresent(app -> {
@@ -90,6 +93,30 @@ final class StagedRequests {
                     + " has neither DCOS_SERVICE_NAME nor HAPROXY_GROUP.");
         }
         return request.policy();
+    }
+
+    /**
+     * Whether a failure is rolled back if nobody has chosen: there is a working version to go back to, and it would not
+     * meet data that the new one has converted. Jobs are no obstacle, as the old version serves during and after them.
+     */
+    private static boolean canGoBack(GroupChanges changes, SchedulerCore core) {
+        boolean worked = false;
+        for (GroupChanges.OfApp app : changes.apps()) {
+            RunSpec before = app.before();
+            RunSpec after = app.after();
+            if (before == null || after == null || (!restarts(app) && before.instances() == after.instances())) {
+                continue;
+            }
+            if (DataUse.isWrittenBy(before) || DataUse.isWrittenBy(after)) {
+                return false;
+            }
+            worked |= (before.instances() == 0 && !before.isOnEveryNode())
+                    || core.instances(app.id()).stream()
+                            .anyMatch(one -> one.configVersion()
+                                            .equals(before.versionInfo().lastConfigChangeAt())
+                                    && Serving.isHealthy(before, one));
+        }
+        return worked;
     }
 
     /** The apps in whose tasks the checks of a release run commands, although it does not change their definition. */

@@ -4,8 +4,8 @@ import { exchange, withQuery } from '../core/api.js';
 import { Card } from '../parts/basics.js';
 
 const KINDS = {
-  '': ['From the definition', 'Its field "release" decides. Without one, instances are replaced, and stay if the new ones fail.'],
-  rolling: ['Rolling release', 'Instances are replaced, and the old version returns if the new one fails.'],
+  '': ['From the definition', 'Its field "release" decides. Without one, it is a rolling release.'],
+  rolling: ['Rolling release', 'Instances are replaced. If the new version fails, the old one returns, unless the service writes to a volume.'],
   canary: ['Canary', 'A few new instances get a share of the requests first.'],
   'blue-green': ['Blue-green', 'All new instances start beside the old ones, and then get all requests.'],
 };
@@ -21,8 +21,8 @@ export function release({ release: defined, parameters }, how, { force, dryRun, 
     steps: [{ ...step, approval: how.approval, holdSeconds: how.approval || how.kind !== 'canary' ? 0 : 60 }],
     ...(!how.checked && { checks: [] }),
   };
-  const { apps, jobs, timeoutSeconds, maxFailures } = defined;
-  const body = how.kind ? { apps, jobs, timeoutSeconds, maxFailures, strategy: how.kind, autoRollback: true, ...stages } : defined;
+  const { apps, jobs, timeoutSeconds, maxFailures, autoRollback } = defined;
+  const body = how.kind ? { apps, jobs, timeoutSeconds, maxFailures, strategy: how.kind, autoRollback, ...stages } : defined;
   return exchange('POST', withQuery('/slipway/v1/releases', { ...parameters, force, dryRun }), { body, headers, signal });
 }
 
