@@ -167,7 +167,10 @@ class HiddenDefinitionsTest extends TlsCluster {
         BiConsumer<String, String> post = (path, json) -> owner.send("POST", path, json.replace("TEAM", team));
         post.accept("/v2/apps", APP.formatted("web", ""));
         String waits = ",'constraints':[['hostname','IS','none']],'autoscale':{'min':1,'max':2,'cpu':50}";
-        post.accept("/slipway/v1/releases", "{'apps':[" + APP.formatted("of-TEAM", waits) + "]}");
+        post.accept(
+                "/slipway/v1/releases",
+                "{'apps':[" + APP.formatted("of-TEAM", waits).replace("of-TEAM.localhost", "waiting.of-TEAM.localhost")
+                        + "]}");
         post.accept("/v2/pods", """
                 {'id':'/TEAM/pod','scaling':{'instances':0},'containers':[
                  {'name':'a','resources':{'cpus':0.1,'mem':32},'exec':{'command':{'shell':'true of-TEAM'}}}]}""");

@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -43,16 +44,37 @@ final class ApiClient {
     private final Duration timeout;
     private final Consumer<String> onWarning;
     private final Consumer<Duration> pause;
+    private final Refusal refusal;
 
     /**
      * @param onWarning receives the warnings of the cluster
      * @param pause waits before a retry
      */
     ApiClient(HttpTransport transport, Duration timeout, Consumer<String> onWarning, Consumer<Duration> pause) {
+        this(transport, timeout, onWarning, pause, Refusal.HARMFUL);
+    }
+
+    private ApiClient(
+            HttpTransport transport,
+            Duration timeout,
+            Consumer<String> onWarning,
+            Consumer<Duration> pause,
+            Refusal refusal) {
+        this.refusal = refusal;
         this.pause = pause;
         this.transport = transport;
         this.timeout = timeout;
         this.onWarning = onWarning;
+    }
+
+    ApiClient refusing(Refusal other) {
+        return new ApiClient(transport, timeout, onWarning, pause, other);
+    }
+
+    /** The headers of a request that may change something. */
+    private Headers changing() {
+        return Headers.of(
+                "Accept", "application/json", "X-Slipway-Refuse", refusal.name().toLowerCase(Locale.ROOT));
     }
 
     Json get(String path) {
@@ -75,7 +97,7 @@ final class ApiClient {
 
     Json send(String method, String path, Json body) {
         byte[] bytes = body.isMissing() ? NO_BODY : body.toString().getBytes(StandardCharsets.UTF_8);
-        Headers headers = Headers.of("Accept", "application/json");
+        Headers headers = changing();
         if (bytes.length > 0) {
             headers = headers.with("Content-Type", "application/json");
         }
@@ -115,11 +137,7 @@ final class ApiClient {
     }
 
     private HttpResponse.Full changed(String method, String path, Json body, String version, BooleanSupplier retry) {
-        Headers headers = Headers.of(
-                "Accept",
-                "application/json",
-                IDEMPOTENCY_KEY,
-                Ids.secure().uuid().toString());
+        Headers headers = changing().with(IDEMPOTENCY_KEY, Ids.secure().uuid().toString());
         if (!version.isEmpty()) {
             headers = headers.with("If-Match", '"' + version + '"');
         }

@@ -49,7 +49,7 @@ public final class Apps {
      * @throws ClientException with status 404 if it does not exist
      */
     public App get(String id) {
-        return new App(api.get(Paths.below(APPS, id)).get("app"));
+        return new App(api.get(Paths.ofId(APPS, id)).get("app"));
     }
 
     public Change create(Json definition) {
@@ -58,7 +58,7 @@ public final class Apps {
 
     /** Changes the given fields, or creates the app. */
     public Change update(String id, Json fields, boolean force) {
-        return Change.of(api.change("PUT", Paths.below(APPS, id) + "?force=" + force, fields));
+        return Change.of(api.change("PUT", Paths.ofId(APPS, id) + "?force=" + force, fields));
     }
 
     /**
@@ -89,7 +89,7 @@ public final class Apps {
     /** For a single app this is its own path: error details then contain the fields as in its definition. */
     private static String replacePath(List<Json> definitions) {
         String path = definitions.size() == 1
-                ? Paths.below(APPS, definitions.get(0).get("id").text(""))
+                ? Paths.ofId(APPS, definitions.get(0).get("id").text(""))
                 : APPS;
         return path + "?partialUpdate=false";
     }
@@ -110,17 +110,17 @@ public final class Apps {
 
     /** Replaces all tasks. */
     public Change restart(String id, boolean force) {
-        return Change.of(api.change("POST", Paths.below(APPS, id) + "/restart?force=" + force, Json.MISSING));
+        return Change.of(api.change("POST", Paths.ofId(APPS, id) + "/restart?force=" + force, Json.MISSING));
     }
 
     /** Deletes the app; with {@code wipe} also its persistent data. */
     public Change remove(String id, boolean force, boolean wipe) {
         String query = "?force=" + force + (wipe ? "&wipe=true" : "");
-        return Change.of(api.change("DELETE", Paths.below(APPS, id) + query, Json.MISSING));
+        return Change.of(api.change("DELETE", Paths.ofId(APPS, id) + query, Json.MISSING));
     }
 
     public List<Task> tasks(String id) {
-        return api.get(Paths.below(APPS, id) + "/tasks").get("tasks").items().stream()
+        return api.get(Paths.ofId(APPS, id) + "/tasks").get("tasks").items().stream()
                 .map(Task::new)
                 .toList();
     }
@@ -137,11 +137,11 @@ public final class Apps {
 
     /** The definition of a version. */
     public Json version(String id, String version) {
-        return api.get(Paths.below(APPS, id) + "/versions/" + Paths.segment(version));
+        return api.get(Paths.ofId(APPS, id) + "/versions/" + Paths.segment(version));
     }
 
     /** The versions, newest first. */
     public List<String> versions(String id) {
-        return api.get(Paths.below(APPS, id) + "/versions").get("versions").texts();
+        return api.get(Paths.ofId(APPS, id) + "/versions").get("versions").texts();
     }
 }

@@ -18,7 +18,7 @@ public final class Groups {
     /** The group with everything below it; {@code /} is the root. */
     public Optional<Json> find(String id) {
         try {
-            return Optional.of(api.get(Paths.below(GROUPS, id)));
+            return Optional.of(api.get(Paths.ofId(GROUPS, id)));
         } catch (ClientException e) {
             if (e.status() == 404) {
                 return Optional.empty();
@@ -81,7 +81,7 @@ public final class Groups {
 
     /** The changes of the group's apps and pods, newest first. Scaling is left out. */
     public List<Version> history(String id) {
-        return api.get(Paths.below(TIMELINES, id) + "/history").get("versions").items().stream()
+        return api.get(Paths.ofId(TIMELINES, id) + "/history").get("versions").items().stream()
                 .map(Version::new)
                 .toList();
     }
@@ -93,7 +93,7 @@ public final class Groups {
 
     /** The same. With {@code withoutData} a member also returns to a version that lacks one of its volumes. */
     public Rollback planRollback(String id, String version, boolean withoutData) {
-        return planRollback(api, Paths.below(TIMELINES, id), version, withoutData);
+        return planRollback(api, Paths.ofId(TIMELINES, id), version, withoutData);
     }
 
     static Rollback planRollback(ApiClient api, String of, String version, boolean withoutData) {
@@ -108,17 +108,17 @@ public final class Groups {
 
     /** Replaces the given fields of the group. */
     public Change update(String id, Json fields, boolean force) {
-        return Change.of(api.change("PUT", Paths.below(GROUPS, id) + "?force=" + force, fields));
+        return Change.of(api.change("PUT", Paths.ofId(GROUPS, id) + "?force=" + force, fields));
     }
 
     /** Returns the steps that {@link #update} would take, without a change. Fails for the same reasons. */
     public List<List<Deployment.Action>> plan(String id, Json fields) {
-        return new Deployment(api.send("PUT", Paths.below(GROUPS, id) + "?dryRun=true", fields)).steps();
+        return new Deployment(api.send("PUT", Paths.ofId(GROUPS, id) + "?dryRun=true", fields)).steps();
     }
 
     /** Deletes the group with everything below it; with {@code wipe} also the persistent data. */
     public Change remove(String id, boolean force, boolean wipe) {
         String query = "?force=" + force + (wipe ? "&wipe=true" : "");
-        return Change.of(api.change("DELETE", Paths.below(GROUPS, id) + query, Json.MISSING));
+        return Change.of(api.change("DELETE", Paths.ofId(GROUPS, id) + query, Json.MISSING));
     }
 }

@@ -1,5 +1,7 @@
 package io.slipway.client;
 
+import io.slipway.client.json.Json;
+import io.slipway.marathonapi.PathId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,6 +21,14 @@ final class Paths {
                 ? collection
                 : collection + "/"
                         + Arrays.stream(relative.split("/")).map(Paths::segment).collect(Collectors.joining("/"));
+    }
+
+    /** As {@link #below}, but it refuses an id with an empty part, which would name another app or group. */
+    static String ofId(String collection, String id) {
+        PathId.emptyPart(id).ifPresent(why -> {
+            throw ClientException.refused(400, "the id " + why, Json.MISSING);
+        });
+        return below(collection, id);
     }
 
     /** Encodes a path segment. */

@@ -33,7 +33,7 @@ public final class Pods {
      */
     public Optional<App> findAsApp(String id) {
         try {
-            Json status = api.get(Paths.below(PODS, id) + "::status?embed=tasks");
+            Json status = api.get(Paths.ofId(PODS, id) + "::status?embed=tasks");
             Map<String, Json> fields = new LinkedHashMap<>(status.get("spec").fields());
             fields.putAll(status.get("progress").fields());
             return Optional.of(new App(Json.object(fields)));
@@ -47,12 +47,12 @@ public final class Pods {
 
     /** The versions, newest first. */
     public List<String> versions(String id) {
-        return api.get(Paths.below(PODS, id) + "::versions").texts();
+        return api.get(Paths.ofId(PODS, id) + "::versions").texts();
     }
 
     /** The definition of a version. */
     public Json version(String id, String version) {
-        return api.get(Paths.below(PODS, id) + "::versions/" + Paths.segment(version));
+        return api.get(Paths.ofId(PODS, id) + "::versions/" + Paths.segment(version));
     }
 
     /** Creates a pod. */
@@ -62,7 +62,7 @@ public final class Pods {
 
     /** Replaces the definition of a pod. */
     public Change replace(String id, Json definition, boolean force) {
-        return api.deploy("PUT", Paths.below(PODS, id) + "?force=" + force, definition, "");
+        return api.deploy("PUT", Paths.ofId(PODS, id) + "?force=" + force, definition, "");
     }
 
     /** Changes the number of instances. It is refused if somebody else has changed the pod since it was read. */
@@ -79,7 +79,7 @@ public final class Pods {
     private Change change(Pod pod, String field, Json value, boolean force) {
         return api.deploy(
                 "PUT",
-                Paths.below(PODS, pod.id()) + "?force=" + force,
+                Paths.ofId(PODS, pod.id()) + "?force=" + force,
                 pod.definition().with(field, value),
                 pod.definition().get("version").text(""));
     }
@@ -88,7 +88,7 @@ public final class Pods {
     public void kill(String id, String instance) {
         try {
             Json unused =
-                    api.send("DELETE", Paths.below(PODS, id) + "::instances/" + Paths.segment(instance), Json.MISSING);
+                    api.send("DELETE", Paths.ofId(PODS, id) + "::instances/" + Paths.segment(instance), Json.MISSING);
         } catch (ClientException e) {
             if (e.status() != 404) {
                 throw e;
@@ -104,6 +104,6 @@ public final class Pods {
     /** Deletes a pod; with {@code wipe} also its persistent volumes. */
     public Change remove(String id, boolean force, boolean wipe) {
         String query = "?force=" + force + (wipe ? "&wipe=true" : "");
-        return Change.of(api.change("DELETE", Paths.below(PODS, id) + query, Json.MISSING));
+        return Change.of(api.change("DELETE", Paths.ofId(PODS, id) + query, Json.MISSING));
     }
 }

@@ -68,16 +68,21 @@ public record ReleasePolicy(
         return with(PARAMETERS, staging.get(PARAMETERS).with("onNewCommit", choice));
     }
 
-    /** With this, a release is refused if a host would not lead to its app, or data would stay behind. */
-    public ReleasePolicy strict() {
-        return with(PARAMETERS, staging.get(PARAMETERS).with("strict", "true"));
+    /** With this, a release may ask for hosts that other apps have. They move when those apps give them up. */
+    public ReleasePolicy movingHosts() {
+        return with(PARAMETERS, staging.get(PARAMETERS).with("moveHosts", "true"));
+    }
+
+    /** With the dependencies, secrets and images that need not exist yet, because the caller provides them. */
+    public ReleasePolicy expecting(List<String> names) {
+        return names.isEmpty() ? this : with("expected", Json.texts(names));
     }
 
     /**
      * With the apps that have left the files. If the release gives another app an empty volume beside their data, it
-     * warns.
+     * is refused.
      *
-     * @param removed whether they are removed afterwards; it is then refused
+     * @param removed whether they are removed afterwards, so that it can have their hosts and names
      */
     public ReleasePolicy withAbsent(List<String> apps, boolean removed) {
         return apps.isEmpty()

@@ -51,7 +51,7 @@ public final class Releases {
 
     /** As {@link Groups#planRollback(String, String, boolean)}, for one app or pod. Changes nothing. */
     public Groups.Rollback planRollback(String id, String version, boolean withoutData) {
-        return Groups.planRollback(api, Paths.below("/slipway/v1/workloads", id), version, withoutData);
+        return Groups.planRollback(api, Paths.ofId("/slipway/v1/workloads", id), version, withoutData);
     }
 
     /** The running releases and the last ones that ended, newest first. */

@@ -23,8 +23,8 @@ public final class SlipwayClient {
     /**
      * @param transport to the front door
      * @param timeout the time limit for a call
-     * @param onWarning receives warnings about requests that were accepted but are probably a mistake, such as an
-     *     unknown field
+     * @param onWarning receives warnings about requests that were accepted but are probably a mistake, such as a
+     *     host that no edge serves yet
      */
     public SlipwayClient(HttpTransport transport, Duration timeout, Consumer<String> onWarning) {
         this(transport, timeout, onWarning, Pause::unlessInterrupted);
@@ -40,9 +40,18 @@ public final class SlipwayClient {
         this.api = new ApiClient(transport, timeout, onWarning, pause);
     }
 
+    private SlipwayClient(ApiClient api) {
+        this.api = api;
+    }
+
     /** With the default time limit, ignoring warnings. */
     public SlipwayClient(HttpTransport transport) {
         this(transport, DEFAULT_TIMEOUT, warning -> {});
+    }
+
+    /** A client of the same cluster whose changes are refused for these warnings. */
+    public SlipwayClient refusing(Refusal refusal) {
+        return new SlipwayClient(api.refusing(refusal));
     }
 
     /** Whether the cluster is ready to serve requests. */

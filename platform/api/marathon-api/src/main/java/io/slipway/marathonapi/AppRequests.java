@@ -6,6 +6,8 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.catalogue.Catalogue;
 import io.slipway.marathonapi.catalogue.Shape;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.runtime.text.JsonLayout;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
@@ -36,8 +38,13 @@ public final class AppRequests {
                     && (field.shape() instanceof Shape.Plain || field.shape() instanceof Shape.Choice));
 
     private final List<UnknownField> unknown = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
+    private final List<Warning> remarks = new ArrayList<>();
+    private final Map<String, String> places = new HashMap<>();
+    private final Set<String> expected = new HashSet<>();
     private final @Nullable Additions additions;
+
+    /** Where the list of definitions is in the body. */
+    private String list = "";
 
     /** For definitions that replace nothing. */
     public AppRequests() {
@@ -95,7 +102,7 @@ public final class AppRequests {
 
     /** Returns its JSON, and adds its remarks to {@link #remarks}. */
     public JsonNode read(Parsed body) {
-        remarks.addAll(body.remarks());
+        body.remarks().forEach(text -> remarks.add(Warning.ineffective("", "/", text)));
         return body.json();
     }
 
@@ -121,8 +128,18 @@ public final class AppRequests {
     }
 
     /** Warnings about fields that were duplicate, kept or ignored. */
-    public List<String> remarks() {
+    public List<Warning> remarks() {
         return List.copyOf(remarks);
+    }
+
+    /** The path of each app, pod and group in what was read, by id. */
+    public Map<String, String> places() {
+        return Map.copyOf(places);
+    }
+
+    /** The dependencies, secrets and images that the sender of a release provides itself. */
+    public Set<String> expected() {
+        return Set.copyOf(expected);
     }
 
     /** The unknown fields in everything read so far. */
@@ -174,6 +191,8 @@ public final class AppRequests {
         }
         ReleasePolicy policy = ReleasePolicy.read(fields);
         List<ReleaseJob> jobs = ReleaseJob.readAll(nodes(fields, "jobs"), this);
+        list = "/apps";
+        expected.addAll(fields.texts("expected"));
         fields.done();
         findings.check();
         unknown.addAll(findings.unknown());
@@ -189,12 +208,12 @@ public final class AppRequests {
         }
     }
 
-    private ReleaseRequest release(JsonNode list, ReleasePolicy policy, Consumer<PodDefinition> podRules) {
+    private ReleaseRequest release(JsonNode all, ReleasePolicy policy, Consumer<PodDefinition> podRules) {
         List<AppUpdate> apps = new ArrayList<>();
         List<PodDefinition> pods = new ArrayList<>();
         Map<PathId, Instant> versions = new HashMap<>();
-        for (int i = 0; i < list.size(); i++) {
-            JsonNode json = list.get(i);
+        for (int i = 0; i < all.size(); i++) {
+            JsonNode json = all.get(i);
             if (json.path("containers").isArray()) {
                 pods.add(pod(json, "(" + i + ")", podRules));
                 continue;
@@ -218,13 +237,12 @@ public final class AppRequests {
 
     private PodDefinition pod(JsonNode json, String path, Consumer<PodDefinition> rules) {
         if (additions != null) {
-            remarks.addAll(
-                    additions.keepInPod(PathId.parse(json.path("id").asText()).resolve(PathId.ROOT), json));
+            kept(additions.keepInPod(PathId.absolute(json.path("id").asText()), json));
         }
         try {
             PodSpecs.Parsed parsed = PodSpecs.read(json, null);
             rules.accept(parsed.pod());
-            unknown.addAll(parsed.unknown());
+            note(parsed, json, path);
             return parsed.pod();
         } catch (ValidationFailure e) {
             throw e.below(path);
@@ -247,6 +265,7 @@ public final class AppRequests {
             fields.missing("id");
         }
         PathId app = id != null ? id : PathId.parse(given == null ? "" : given).resolve(base);
+        place(app, json, path);
         AppBuilder unused = AppReader.read(fields, app);
         fields.done();
         findings.check();
@@ -270,10 +289,12 @@ public final class AppRequests {
             REMOVED_BY_NULL.stream().filter(name -> json.path(name).isNull()).forEach(known::putNull);
         }
         if (additions != null) {
-            remarks.addAll(additions.keepInApp(app, json, known, kind));
+            kept(additions.keepInApp(app, json, known, kind));
         }
         if (kind == Kind.WHOLE) {
-            LegacyFields.dropHostMappings(known).ifPresent(remark -> remarks.add(app + ": " + remark));
+            LegacyFields.dropHostMappings(known)
+                    .ifPresent(remark ->
+                            remarks.add(Warning.ineffective(app, "/container/portMappings", app + ": " + remark)));
         }
         AppUpdate update = new AppUpdate(app, known);
         boolean oneOfSeveral = path.startsWith("("); // later errors cannot name the position in the list
@@ -320,8 +341,12 @@ public final class AppRequests {
         PathId group =
                 id != null ? id : PathId.parse(given == null ? "" : given).resolve(base);
         if (!json.path("pods").isEmpty() && !json.has("version")) { // one that was read has its pods already
-            remarks.add("the pods of " + group + " are ignored, as in Marathon; use 'slipway deploy -f' for this file");
+            remarks.add(Warning.ineffective(
+                    group,
+                    "/pods",
+                    "the pods of " + group + " are ignored, as in Marathon; use 'slipway deploy -f' for this file"));
         }
+        place(group, json, path);
         List<JsonNode> apps = nodes(fields, "apps");
         List<JsonNode> groups = nodes(fields, "groups");
         TreeSet<PathId> dependencies = new TreeSet<>();
@@ -361,6 +386,26 @@ public final class AppRequests {
             updates.add(group(groups.get(i), null, group, path + "/groups(" + i + ")"));
         }
         return updates;
+    }
+
+    /** Notes the place and the unknown fields of a pod that was read from {@code json}. */
+    public void note(PodSpecs.Parsed pod, JsonNode json, String path) {
+        unknown.addAll(pod.unknown());
+        place(pod.pod().id(), json, path);
+    }
+
+    /** Notes where an app, a pod or a group is, and whether its id is written with a gap. */
+    private void place(PathId id, JsonNode json, String path) {
+        places.put(id.toString(), list + path);
+        JsonNode written = json.path("id");
+        if (written.isTextual() && !written.asText().isEmpty()) {
+            PathId.emptyPart(written.asText())
+                    .ifPresent(why -> remarks.add(Warning.ineffective("", list + path + "/id", why)));
+        }
+    }
+
+    private void kept(List<String> warnings) {
+        remarks.addAll(Warning.all(WarningCode.OTHER, warnings));
     }
 
     private static List<JsonNode> nodes(JsonFields fields, String name) {

@@ -1,6 +1,7 @@
 package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.catalogue.Labels;
+import io.slipway.runtime.codes.Warning;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -9,15 +10,25 @@ import java.util.stream.Stream;
 public final class LabelWarnings {
     private LabelWarnings() {}
 
-    /** A sentence for each. */
-    public static List<String> of(RunSpec spec) {
+    /** A warning for each. */
+    public static List<Warning> of(RunSpec spec) {
         return Stream.of(
-                        Labels.check(spec.labels(), false).stream(),
-                        Labels.beyond(spec.servicePorts().size(), spec.labels().keySet()).stream(),
-                        ofPorts(spec).flatMap(labels -> Labels.check(labels, true).stream()))
-                .flatMap(mistakes -> mistakes)
-                .map(mistake -> mistake.of(spec.id().toString()))
+                        placed(spec, "/labels/", Labels.check(spec.labels(), false)),
+                        placed(
+                                spec,
+                                "/labels/",
+                                Labels.beyond(
+                                        spec.servicePorts().size(),
+                                        spec.labels().keySet())),
+                        ofPorts(spec).flatMap(labels -> placed(spec, "/", Labels.check(labels, true))))
+                .flatMap(warnings -> warnings)
                 .toList();
+    }
+
+    private static Stream<Warning> placed(RunSpec spec, String below, List<Labels.Mistake> mistakes) {
+        return mistakes.stream()
+                .map(one -> Warning.ineffective(
+                        spec.id(), below + one.label(), one.of(spec.id().toString())));
     }
 
     private static Stream<Map<String, String>> ofPorts(RunSpec spec) {

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.runtime.codes.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,8 +9,8 @@ import java.util.stream.Stream;
 public final class PodLabels {
     private PodLabels() {}
 
-    /** A sentence for each mistake. */
-    public static List<String> warnings(PodDefinition pod) {
+    /** A warning for each mistake. */
+    public static List<Warning> warnings(PodDefinition pod) {
         List<String> warnings = new ArrayList<>();
         for (PodContainer container : pod.containers()) {
             Stream.concat(
@@ -26,6 +27,8 @@ public final class PodLabels {
                     "edge has no route to " + pod.id() + ", because pods have no service ports; set HAPROXY_0_VHOST"
                             + " or HAPROXY_0_PORT, where 0 is its first endpoint");
         }
-        return warnings;
+        return warnings.stream()
+                .map(text -> Warning.ineffective(pod.id(), "/labels", text))
+                .toList();
     }
 }

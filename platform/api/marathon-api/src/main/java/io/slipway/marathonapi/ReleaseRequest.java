@@ -24,14 +24,12 @@ public record ReleaseRequest(
     /**
      * What the query of the request says.
      *
-     * @param strict whether it is refused if a host would not lead to its app, or if it leaves the data of an absent
-     *     app behind
-     * @param absent the apps and pods that have left the files that it comes from
-     * @param removes whether those are removed afterwards, so that it is refused if it leaves their data behind
+     * @param absent the apps and pods that have left the files that it comes from; their data must not stay behind
+     * @param movesHosts whether it may ask for hosts that other apps have, which the caller takes from them afterwards
      */
-    public record Choices(OnNewCommit onNewCommit, boolean strict, Set<PathId> absent, boolean removes) {
+    public record Choices(OnNewCommit onNewCommit, Set<PathId> absent, boolean movesHosts) {
         /** Of a request without a query. */
-        public static final Choices USUAL = new Choices(OnNewCommit.AUTO, false, Set.of(), false);
+        public static final Choices USUAL = new Choices(OnNewCommit.AUTO, Set.of(), false);
     }
 
     /** What happens to the tasks of an app of which only the commit or the build is new. */

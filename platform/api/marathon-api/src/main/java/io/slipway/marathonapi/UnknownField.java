@@ -14,8 +14,16 @@ import org.jspecify.annotations.Nullable;
 public record UnknownField(String path, @Nullable String nearest) {
     /** A warning for the user. */
     public String inWords() {
-        String hint = nearest == null ? "" : "; did you mean '" + nearest + "'?";
-        return "unknown field " + path + " is ignored" + hint;
+        return "unknown field " + path + " is ignored" + hint();
+    }
+
+    /** The same for a request that is refused, to follow its path. */
+    public String asError() {
+        return "unknown field" + hint();
+    }
+
+    private String hint() {
+        return nearest == null ? "" : "; did you mean '" + nearest + "'?";
     }
 
     static UnknownField of(String path, String name, Collection<String> known) {

@@ -50,8 +50,9 @@ class AppRequestsTest {
                         .has("id"))
                 .isTrue();
         assertThat(requests.remarks()).hasSize(2);
-        assertThat(requests.remarks().get(0)).isEqualTo("/mem is given in line 1 and in line 2; the last one counts");
-        assertThat(requests.remarks().get(1)).startsWith("line 2, column 13: the JSON value ends");
+        assertThat(requests.remarks().get(0).message())
+                .isEqualTo("/mem is given in line 1 and in line 2; the last one counts");
+        assertThat(requests.remarks().get(1).message()).startsWith("line 2, column 13: the JSON value ends");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.slipway.marathonapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.codes.Warning;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,10 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LabelWarningsTest {
     private static List<String> warnings(String name, String value) {
-        return LabelWarnings.of(AppDefinition.of(PathId.absolute("/a"))
+        return Warning.messages(LabelWarnings.of(AppDefinition.of(PathId.absolute("/a"))
                 .portDefinitions(List.of(new PortDefinition(0, "tcp", null, Map.of())))
                 .labels(Map.of(name, value))
-                .build());
+                .build()));
     }
 
     @ParameterizedTest

@@ -348,14 +348,20 @@ class DeployTest {
                 "{\"message\":\"Invalid"
                         + " JSON\",\"details\":[{\"path\":\"/apps(0)/mem\",\"errors\":[\"error.expected.jsnumber\"],\"hints\":[\"got"
                         + " \\\"1GB\\\", expected a number, in MiB: write 1024\"]}]}");
-        String file = definition("{\"id\": \"/shop/cart\",\n \"cpus\": 1, \"cpus\": 2,\n \"mem\": \"${mem}\"\n}");
+        String file = definition("{\"id\": \"/shop/cart\",\n \"cpus\": 1,\n \"mem\": \"${mem}\"\n}");
 
         CommandRun refused = deploy(Map.of(), "-f", file, "--var", "mem=1GB");
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.err())
-                .startsWith("slipway: warning: " + file + ": /cpus is given twice in line 2; the last one counts.\n")
+                .endsWith("1 error, and nothing was changed:\n  " + file
+                        + ":3: /mem: got \"1GB\", expected a size such as 512Mi or 2Gi\n");
+        assertThat(deploy(Map.of(), "-f", file, "--var", "mem=1Gi").err())
                 .endsWith("nothing was changed: the request has 1 error:\n  " + file
                         + ":3: /mem: got \"1GB\", expected a number, in MiB: write 1024\n");
+
+        assertThat(deploy(Map.of(), "-f", definition("{\"id\": \"/a\",\n \"cpus\": 1, \"cpus\": 2}"))
+                        .err())
+                .isEqualTo("slipway: " + file + ": /cpus is given twice in line 2; remove one of them.\n");
 
         CommandRun broken = deploy(Map.of(), "-f", definition("{\"id\": \"/a\",\n}"));
         assertThat(broken.exitCode()).isEqualTo(2);

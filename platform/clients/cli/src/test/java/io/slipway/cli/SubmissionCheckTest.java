@@ -8,7 +8,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands that take a file send, and what they refuse. */
 class SubmissionCheckTest {
@@ -23,13 +22,8 @@ class SubmissionCheckTest {
                     200,
                     "{\"app\":{\"id\":\"/shop/web\",\"mem\":128.0,\"labels\":{\"HAPROXY_0_VHOST\":\"a\",\"HAPROXY_0_GROUP\":\"external\"}}}")
             .on("GET /v2/apps/old", 200, "{\"app\":{\"id\":\"/old\",\"cmd\":\"serve\"}}")
-            .on(
-                    "GET /v2/apps/shop/db",
-                    200,
-                    "{\"app\":{\"id\":\"/shop/db\",\"env\":{\"TOKEN\":{\"secret\":\"a\"}},\"healthChecks\":[{\"intervalSeconds\":30}]}}")
             .on("GET /v2/groups/shop", 200, "{\"id\":\"/shop\"}")
             .on("GET /v1/jobs/report", 200, "{\"id\":\"report\",\"schedules\":[{\"id\":\"n\",\"cron\":\"0 3 * * *\"}]}")
-            .on("GET /secrets/v1/secret/default/shop/db", 200, "{\"secrets\":[]}")
             .on(RELEASES, 403, "{\"message\":\"it has arrived\"}");
 
     @AfterEach
@@ -43,11 +37,11 @@ class SubmissionCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            deploy               | {id: /shop/web, cmd: serve, lables: {HAPROXY_0_VHOST: b}}  | /shop/web would lose
+            deploy               | {id: /shop/web, cmd: serve, lables: {HAPROXY_0_VHOST: b}}  | did you mean
             deploy --dry-run     | {id: /shop/web, cmd: serve, host: a}                       | did you mean 'hosts'
-            group update /shop   | {apps: [{id: web, labels: {HAPROXY_0_HOST: a}}]}           | /shop/web would lose
-            app update /shop/web | {labels: {HAPROXY_0_HOST: a}}                              | /shop/web would lose
-            job update report    | {run: {cmd: echo}, schedule: 0 4 * * *}                    | report would lose
+            group update /shop   | {apps: [{id: web, labels: {HAPROXY_0_HOST: a}}]}           | did you mean
+            app update /shop/web | {labels: {HAPROXY_0_HOST: a}}                              | did you mean
+            job update report    | {run: {cmd: echo}, schedule: 0 4 * * *}                    | unknown field
             app update /shop/web | {image: b, mem: 1Gi}                                       | use 'slipway deploy -f'
             app update /shop/web | {hosts: a, labels: {a: b}}                                 | use 'slipway deploy -f'
             app update /shop/web | {mem: 64, port: 80}                                        | use 'slipway deploy -f'
@@ -58,23 +52,23 @@ class SubmissionCheckTest {
             app add              | {id: new, cmd: serve, port: 80}                            | gets a free port in $PORT0
             deploy               | {id: old, cmd: serve, release: v1}                         | call it x-release
             deploy               | {id: /shop/web, cmd: serve, hosts: a, tls: always}         | expected true or false
-            deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, TOKEN: {fromSecret: a}} | /shop/db would lose
-            deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, variables: {TOKEN: b}} | /shop/db would lose
-            deploy               | {id: /shop/db, cmd: serve, health: /, interval: 30}         | /shop/db would lose
-            group update /shop   | {apps: [{id: db, cmd: serve, mem: 1Gi, TOKEN: a}]}          | /shop/db would lose
-            deploy               | {id: new, image: b, volume: data}                           | would end with each task
-            deploy               | {id: new, image: b, binds: ['data:/data']}                  | would end with each task
-            job add              | {id: new, run: {image: b}, volumes: ['data:/data']}         | would end with each task
+            deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, TOKEN: {fromSecret: a}} | unknown field
+            deploy               | {id: /shop/db, cmd: serve, mem: 1Gi, variables: {TOKEN: b}} | unknown field
+            deploy               | {id: /shop/db, cmd: serve, health: /, interval: 30}         | unknown field
+            group update /shop   | {apps: [{id: db, cmd: serve, mem: 1Gi, TOKEN: a}]}          | unknown field
+            deploy               | {id: new, image: b, volume: data}                           | unknown field
+            deploy               | {id: new, image: b, binds: ['data:/data']}                  | unknown field
+            job add              | {id: new, run: {image: b}, volumes: ['data:/data']}         | unknown field
             deploy               | {id: new, containers: [{name: a, image: b, volumes: [a]}]}  | 'volumeMounts'
             deploy               | {id: new, image: b, volumes: ['./data:/data']}              | needs the long form
             deploy               | {id: new, image: b, volumes: ['data:/data:z']}              | expected ro, shared
             deploy               | {id: old, image: b, health: ok}                            | expected a path
             deploy               | {id: old, cmd: serve, mem: 1Gi, tls: true}                 | needs hosts
             deploy               | {id: old, image: b, release: {steps: [10]}}                | need the strategy
-            deploy --strict      | {id: old, cmd: serve, tls: true}                           | needs hosts
-            deploy --strict      | {id: /shop/web, cmd: serve, memory: 64}                    | did you mean 'mem'
-            job add --strict     | {id: a, run: {cmd: echo, env: {A: {fromSecret: shop/db}}}} | no secret shop/db
-            app add --strict     | {id: a, cmd: serve, labels: {HAPROXY_GROUP: externl}}      | expected external
+            deploy               | {id: /shop//web, cmd: serve}                               | is a variable empty?
+            group add            | {id: /shop, groups: [{id: '', apps: [{id: a, cmd: b}]}]}   | is a variable empty?
+            deploy               | {id: a, cmd: serve, dependencies: [/shop/]}                | is a variable empty?
+            deploy               | {id: /shop/web, cmd: serve, memory: 64}                    | did you mean 'mem'
             """)
     void refusesWithTheLineBeforeAnythingChanges(String command, String file, String message) {
         CommandRun run = run(command, file);
@@ -131,25 +125,6 @@ class SubmissionCheckTest {
                 .allSatisfy(body -> assertThat(body).contains(sent));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {403, 429, 500})
-    void aMisspellingIsNotSentIfTheRunningVersionCannotBeRead(int status) {
-        door.on("GET /v2/apps/shop/web", status, "{\"message\":\"not now\"}");
-
-        assertThat(run("app update /shop/web", "{labels: {HAPROXY_0_HOST: a}}").err())
-                .contains("not now");
-        assertThat(door.asked).allMatch(request -> request.method().equals("GET"));
-    }
-
-    @Test
-    void anUnknownFieldThatCostsNothingIsNamedOnceWithItsLine() {
-        CommandRun run = run("deploy", "id: /shop/db\ncmd: serve\nmem: 1Gi\nreplicas: 2");
-
-        assertThat(run.err())
-                .containsOnlyOnce("replicas")
-                .contains("standard input:5: /replicas: unknown field; did you mean 'instances'?", "it has arrived");
-    }
-
     @Test
     void theFileOrAnOptionChoosesWhatANewCommitDoes() {
         run("deploy", APP);
@@ -159,18 +134,7 @@ class SubmissionCheckTest {
         assertThat(door.asked)
                 .filteredOn(request -> request.method().equals("POST"))
                 .map(request -> request.query().written())
-                .containsExactly(
-                        "?force=false",
-                        "?force=false&onNewCommit=keep&strict=true",
-                        "?force=false&onNewCommit=replace");
-    }
-
-    @Test
-    void aMisspellingThatDropsNothingReachesTheCluster() {
-        CommandRun run = run("deploy", APP + "memory: 64");
-
-        assertThat(door.bodies(RELEASES)).singleElement().asString().contains("\"memory\":64");
-        assertThat(run.err()).contains("warning: standard input:4: /memory: unknown field");
+                .containsExactly("?force=false", "?force=false&onNewCommit=keep", "?force=false&onNewCommit=replace");
     }
 
     @Test
@@ -200,16 +164,6 @@ class SubmissionCheckTest {
                 .filteredOn(request -> !request.method().equals("GET"))
                 .flatMap(request -> door.bodies(request.method() + " /v2/apps/shop/web"))
                 .containsExactly("{\"mem\":1024}");
-    }
-
-    @Test
-    void swappedLettersInAShortNameDropNothing() {
-        door.on("GET /v2/apps/a", 200, "{\"app\":{\"id\":\"/a\",\"env\":{\"A\":\"b\"}}}");
-
-        assertThat(run("deploy", "{id: a, cmd: serve, evn: {A: b}}").err())
-                .contains("did you mean 'env'", "would lose");
-        assertThat(door.bodies(RELEASES)).isEmpty();
-        assertThat(run("deploy", APP + "relase: {strategy: canary}").err()).contains("did you mean 'release'");
     }
 
     @Test

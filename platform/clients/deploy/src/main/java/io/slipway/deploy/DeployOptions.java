@@ -36,6 +36,7 @@ public final class DeployOptions {
     private boolean untilHold;
     private boolean force;
     private boolean strict;
+    private boolean moveHosts;
     private @Nullable String job;
     private boolean prune;
     private boolean withoutData;
@@ -136,7 +137,13 @@ public final class DeployOptions {
         return this;
     }
 
-    /** Refuses what would otherwise be a warning. A folder always does. */
+    /** Takes the hosts of the new versions from the apps that have them, as soon as those versions are live. */
+    public DeployOptions moveHosts(boolean value) {
+        moveHosts = value;
+        return this;
+    }
+
+    /** Counts warnings as errors. */
     public DeployOptions strict(boolean value) {
         strict = value;
         return this;
@@ -246,6 +253,7 @@ public final class DeployOptions {
                 untilHold,
                 force,
                 strict,
+                moveHosts,
                 build);
     }
 

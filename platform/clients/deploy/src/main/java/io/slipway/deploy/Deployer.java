@@ -1,6 +1,7 @@
 package io.slipway.deploy;
 
 import io.slipway.client.ClientException;
+import io.slipway.client.Refusal;
 import io.slipway.client.SlipwayClient;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
@@ -98,7 +99,8 @@ public final class Deployer {
     /** What a definition that was read already would change. */
     public ReleasePreview compare(Definition definition) {
         DeployOptions none = new DeployOptions();
-        return (ReleasePreview) new FileRelease(releaser(none, true), none.forFiles()).compare(definition);
+        return (ReleasePreview)
+                new FileRelease(releaser(none, true, Refusal.NOTHING), none.forFiles()).compare(definition);
     }
 
     /**
@@ -133,9 +135,14 @@ public final class Deployer {
     }
 
     private Releaser releaser(DeployOptions options, boolean dryRun) {
+        return releaser(options, dryRun, options.forRelease().strict() ? Refusal.ALL : Refusal.HARMFUL);
+    }
+
+    private Releaser releaser(DeployOptions options, boolean dryRun, Refusal refusal) {
         ClusterWarnings warnings = new ClusterWarnings(caller);
-        SlipwayClient client =
-                new SlipwayClient(transport, SlipwayClient.DEFAULT_TIMEOUT, warnings, caller.pause()::pause);
+        SlipwayClient client = new SlipwayClient(
+                        transport, SlipwayClient.DEFAULT_TIMEOUT, warnings, caller.pause()::pause)
+                .refusing(refusal);
         return new Releaser(caller, client, url, new ReleaseTerms(options.forRelease(), dryRun, patient), warnings);
     }
 }

@@ -23,6 +23,7 @@ import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.RestingPorts;
 import io.slipway.scheduler.moves.Moves;
+import io.slipway.scheduler.operations.Surroundings;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.SnapshotPublisher;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -110,6 +111,10 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     /** What proxies have reported. Any thread. */
     Proxies proxies() {
         return context.proxies();
+    }
+
+    Surroundings surroundings() {
+        return new Surroundings(proxies().edges(), connectors().hasSecret);
     }
 
     /** The agents; never completes if the master does not lead. Any thread. */

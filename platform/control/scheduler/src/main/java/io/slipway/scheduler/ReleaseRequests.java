@@ -26,16 +26,16 @@ record ReleaseRequests(Engine engine, Ids ids, SchedulerApi.Options options) {
                 ? CompletableFuture.completedFuture(Map.of())
                 : engine.submit(builder -> Decision.reply(decision(builder).questions(request.apply(builder))))
                         .thenCompose(questions -> resolve(resolver, questions));
-        return tags.thenCompose(answers ->
-                engine.submit(builder -> decision(builder).begin(request.apply(builder), answers, engine.proxies())));
+        return tags.thenCompose(
+                answers -> engine.submit(builder -> decision(builder).begin(request.apply(builder), answers)));
     }
 
     CompletableFuture<SchedulerApi.StartedRelease> withoutTags(ReleaseRequest request) {
-        return engine.submit(builder -> decision(builder).begin(request, Map.of(), engine.proxies()));
+        return engine.submit(builder -> decision(builder).begin(request, Map.of()));
     }
 
     private ReleaseStart decision(DecisionBuilder builder) {
-        return new ReleaseStart(builder, ids, options, engine.connectors().jobs);
+        return new ReleaseStart(builder, ids, options, engine.connectors().jobs, engine.surroundings());
     }
 
     private CompletableFuture<Map<String, TagResolver.Answer>> resolve(

@@ -33,6 +33,7 @@ import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.moves.AppSpread;
 import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.operations.AppOperations;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.Deployer;
 import io.slipway.scheduler.operations.GroupOperations;
 import io.slipway.scheduler.operations.Outlook;
@@ -304,7 +305,7 @@ public final class Scheduler implements AutoCloseable {
         private CompletableFuture<Deployment> changeOnce(
                 Options options, Function<Deployer, Decision<Entry, Effect, Deployment>> change) {
             return engine.submit(builder -> {
-                Deployer deployer = new Deployer(builder, ids);
+                Deployer deployer = new Deployer(builder, ids, engine.surroundings());
                 return deployer.answered(options).orElseGet(() -> change.apply(deployer));
             });
         }
@@ -394,8 +395,9 @@ public final class Scheduler implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review) {
-            return new ReleaseRequests(engine, ids, new Options(true, true, null, review)).withoutTags(request);
+        public CompletableFuture<StartedRelease> planRelease(
+                ReleaseRequest request, ChangeReview review, Checks checks) {
+            return new ReleaseRequests(engine, ids, new Options(true, true, null, review, checks)).withoutTags(request);
         }
 
         @Override

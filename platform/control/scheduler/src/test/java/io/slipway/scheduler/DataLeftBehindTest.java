@@ -33,11 +33,6 @@ class DataLeftBehindTest {
                                 + "'exec':{'command':{'shell':'db'}},'volumeMounts':[{'name':'data','mountPath':'data'}]}]}");
     }
 
-    private void absent(boolean strict, boolean removes) {
-        releases.choices = new ReleaseRequest.Choices(
-                ReleaseRequest.OnNewCommit.AUTO, strict, Set.of(TestCluster.id("/shop/db")), removes);
-    }
-
     @ParameterizedTest
     @CsvSource({"app,persistent", "app,named", "pod,persistent", "pod,named"})
     void aRenamedAppIsRefusedWithTheWayToKeepItsData(String kind, String volume) {
@@ -47,14 +42,9 @@ class DataLeftBehindTest {
             "/shop/orders would start with an empty volume", "slipway volume name /shop/db ", kind + " remove /shop/db"
         };
 
-        absent(false, false);
-        assertThat(releases.dryRun(renamed).warnings())
-                .singleElement()
-                .asString()
-                .contains(words);
-        absent(true, false);
-        assertThatThrownBy(() -> releases.start("", renamed)).hasMessageContainingAll(words);
-        absent(false, true);
+        releases.choices =
+                new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.AUTO, Set.of(TestCluster.id("/shop/db")), false);
+        assertThatThrownBy(() -> releases.dryRun(renamed)).hasMessageContainingAll(words);
         assertThatThrownBy(() -> releases.start("", renamed)).hasMessageContainingAll(words);
         assertThatThrownBy(
                         () -> releases.start("", definition(kind, volume, "db").replace("/shop/", "/shop/new/")))

@@ -12,6 +12,7 @@ import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.ReleaseChange;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
@@ -159,15 +160,30 @@ class ReleaseChangesTest {
     }
 
     @Test
-    void withoutARegistryItWarnsAndGoesOn() {
-        String forced = WEB.replace("/web", "/forced").replace("'api'", "'other','forcePullImage':true");
-        releases.live(commit("a", WEB, forced));
+    void anImageThatCannotBeResolvedIsRefusedWithTheDigestThatRuns() {
+        releases.checks = Checks.of(Checks.Level.HARMFUL);
+        releases.live(commit("a", WEB));
         answer = TagResolver.Answer.failed("connection refused");
-        StartedRelease started = releases.live(commit("b", WEB, forced));
-        assertThat(started.warnings()).contains("cannot tell whether api is a new image: connection refused");
-        assertThat(started.changes()).extracting(ReleaseChange::restarts).containsExactly(false, true);
-        releases.live(WEB.replace("one", "two"));
-        assertThat(images()).containsExactlyInAnyOrder("api@" + ONE, "other");
+
+        for (String app : List.of(WEB, WEB.replace("one", "two"))) {
+            assertThatThrownBy(() -> releases.dryRun(app))
+                    .hasMessageContainingAll("/container/docker/image", "connection refused", "write api@" + ONE);
+            assertThatThrownBy(() -> releases.start("", app)).hasMessageContaining("cannot be resolved");
+        }
+        assertThatThrownBy(() -> releases.start("", WEB.replace("'api'", "'apj'")))
+                .hasMessageContaining("Check its name");
+        releases.live(WEB.replace("'api'", "'api@" + ONE + "'"));
+        assertThat(images()).containsExactly("api@" + ONE);
+    }
+
+    @Test
+    void withALoginThatOnlyTasksHaveEachReleaseNeedsANewTag() {
+        releases.checks = Checks.of(Checks.Level.HARMFUL);
+        answer = TagResolver.Answer.failed("unauthorized");
+        String app = WEB.replace("'cmd'", "'uris':['file:///etc/docker.tar.gz'],'cmd'");
+
+        assertThat(releases.live(app).warnings()).singleElement().asString().contains("unauthorized");
+        assertThatThrownBy(() -> releases.start("", app)).hasMessageContaining("cannot be resolved");
     }
 
     @Test
@@ -231,9 +247,9 @@ class ReleaseChangesTest {
         assertThat(restarts(commit("a", app))).as("the same commit").containsExactly(false);
         assertThat(restarts(commit("b", app))).containsExactly(alone);
         assertThat(restarts(commit("b", app, WEB))).containsExactly(inGroup, false);
-        releases.choices = new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.KEEP, false, Set.of(), false);
+        releases.choices = new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.KEEP, Set.of(), false);
         assertThat(restarts(commit("b", app))).containsExactly(false);
-        releases.choices = new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.REPLACE, false, Set.of(), false);
+        releases.choices = new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.REPLACE, Set.of(), false);
         assertThat(restarts(commit("b", app, WEB))).containsExactly(true, true);
     }
 

@@ -7,6 +7,7 @@ import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
 import io.slipway.scheduler.release.Release;
@@ -19,6 +20,7 @@ import java.util.List;
 final class ReleaseCluster {
     final TestCluster cluster = new TestCluster();
     ReleaseRequest.Choices choices = ReleaseRequest.Choices.USUAL;
+    Checks checks = Checks.LENIENT;
 
     ReleaseCluster() {
         cluster.master.agent(
@@ -33,7 +35,7 @@ final class ReleaseCluster {
                         new AppRequests()
                                 .release(Json.parse(json.replace('\'', '"')))
                                 .with(choices),
-                        options));
+                        options.with(checks)));
     }
 
     StartedRelease start(String policy, String... apps) {

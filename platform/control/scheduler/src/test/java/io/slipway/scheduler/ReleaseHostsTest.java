@@ -12,9 +12,9 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Duration;
@@ -35,8 +35,7 @@ class ReleaseHostsTest {
     private static final String PREVIEW = WEB.replace("/web", "/preview");
     private static final String EDGE = "{'cmd':'edge','env':{'EDGE_GROUP':'external','EDGE_HTTP_PORT':'8080'}}";
 
-    private static final ReleaseRequest.Choices STRICT =
-            new ReleaseRequest.Choices(ReleaseRequest.OnNewCommit.AUTO, true, Set.of(), false);
+    private static final Checks USUAL = Checks.of(Checks.Level.HARMFUL);
 
     private final ReleaseCluster releases = new ReleaseCluster();
     private final TestCluster cluster = releases.cluster;
@@ -134,25 +133,19 @@ class ReleaseHostsTest {
     @CsvSource({
         "external,externl,but edge serves external,HOST_UNSERVED",
         "HAPROXY_GROUP,HA_PROXY_GROUP,no label HAPROXY_GROUP,HOST_UNSERVED",
-        "/web,/preview,while /web has it,HOST_REFUSED"
+        "/web,/preview,while /web has it,HOST_TAKEN"
     })
-    void warnsOfAHostThatWouldNotLeadToTheAppAndRefusesItIfStrict(
-            String right, String wrong, String why, WarningCode code) {
+    void refusesAHostThatWouldNotLeadToTheApp(String right, String wrong, String why, WarningCode code) {
         startEdge();
         assertThat(releases.live(WEB).warnings()).isEmpty();
         String app = WEB.replace(right, wrong);
-        assertThat(releases.dryRun(app).warnings())
-                .singleElement()
-                .asString()
-                .contains(why)
-                .doesNotContain("refused");
-        releases.choices = STRICT;
-        assertThat(releases.dryRun(app).warnings()).singleElement().asString().contains(why, "would be refused");
         assertThat(releases.dryRun(app).coded())
                 .extracting(Warning::code, Warning::subject)
                 .containsExactly(tuple(code, "shop.test"));
+        releases.checks = USUAL;
+        assertThatThrownBy(() -> releases.dryRun(app)).hasMessageContainingAll("/labels/HAPROXY_0_VHOST", why);
         assertThatThrownBy(() -> releases.start("'strategy':'canary',", app)).hasMessageContaining(why);
-        releases.live(app.replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',"));
+        releases.live(app.replace("HA_PROXY", "OWN").replace("'labels':{", "'labels':{'SLIPWAY_ROUTE_CHECK':'false',"));
     }
 
     @Test
@@ -171,8 +164,8 @@ class ReleaseHostsTest {
         assertThat(releases.live(PREVIEW.replace("one", "two")).warnings())
                 .singleElement()
                 .asString()
-                .contains("the host moves when");
-        releases.choices = STRICT;
+                .contains("--move-hosts");
+        releases.checks = USUAL;
         ChangeReview other = new ChangeReview() {
             @Override
             public void check(Group before, Group after) {}

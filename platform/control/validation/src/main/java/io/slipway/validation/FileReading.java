@@ -6,7 +6,6 @@ import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
-import io.slipway.definitions.file.ClusterView;
 import io.slipway.definitions.file.Definition;
 import io.slipway.definitions.file.DefinitionWarnings;
 import io.slipway.definitions.file.JobSpecification;
@@ -16,7 +15,6 @@ import io.slipway.definitions.file.Specification;
 import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.file.Submitter;
 import io.slipway.definitions.translation.Kind;
-import io.slipway.definitions.translation.Member;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.http.paths.Tree;
 import io.slipway.runtime.text.SourceText;
@@ -40,7 +38,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Reads the text of a file as {@code slipway deploy} does. It opens no file, and asks no cluster. Used once. */
-final class FileReading implements Submitter, ClusterView {
+final class FileReading implements Submitter {
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
     private final DefinitionFile file;
@@ -53,7 +51,8 @@ final class FileReading implements Submitter, ClusterView {
      * @param name without its ending, the first line tells YAML from JSON
      * @param variables YAML always has its variables replaced; JSON only if there are any
      * @param files in Base64, by what their {@code from} says
-     * @param running the present definitions, so that nothing of them is dropped by mistake
+     * @param running the present definitions, whose numbers of instances are kept
+     * @param strict whether warnings count as errors
      * @param refused the details of a refusal of the release, which become findings with lines
      */
     record DefinitionFile(
@@ -110,7 +109,7 @@ final class FileReading implements Submitter, ClusterView {
                 new TextReader().read(name, new ByteArrayInputStream(file.text.getBytes(StandardCharsets.UTF_8)));
         return Definition.isYaml(text) || !file.variables.isEmpty()
                 ? Definition.filled(this, text, name, file.variables)
-                : Definition.of(this, text);
+                : Definition.of(text);
     }
 
     private List<LocalFiles.Found> attached(String from) {
@@ -123,8 +122,7 @@ final class FileReading implements Submitter, ClusterView {
     }
 
     private Reading read(Definition written) {
-        boolean strict = file.strict.orElse(false);
-        TranslatedDefinition translated = new SubmissionCheck(this, findings::add, strict).releasing(written);
+        TranslatedDefinition translated = SubmissionCheck.releasing(written);
         Definition sent = written.as(translated);
         if (running.isEmpty()) { // what runs may have rights of its age
             new DefinitionCheck(written)
@@ -148,7 +146,7 @@ final class FileReading implements Submitter, ClusterView {
         desired.apps()
                 .forEach(app -> DefinitionWarnings.on(app, SETTLE_TIME)
                         .forEach(text -> warn(app.get("id").text("") + ": " + text)));
-        Map<String, String> parameters = new TreeMap<>(strict ? Map.of("strict", "true") : Map.of());
+        Map<String, String> parameters = new TreeMap<>();
         Optional.ofNullable(policy.onNewCommit()).ifPresent(choice -> parameters.put("onNewCommit", choice));
         Json release = policy.policy()
                 .with(
@@ -185,17 +183,12 @@ final class FileReading implements Submitter, ClusterView {
     }
 
     @Override
-    public Json running(Member member) {
-        return Optional.ofNullable(running.get(member.id())).map(App::json).orElse(Json.MISSING);
-    }
-
-    @Override
     public InputStream in() {
         return InputStream.nullInputStream();
     }
 
     @Override
     public void warn(String text) {
-        findings.add(Finding.parse(name, false, text));
+        findings.add(Finding.parse(name, file.strict.orElse(false), text));
     }
 }

@@ -8,9 +8,7 @@ import com.networknt.schema.SpecificationVersion;
 import io.slipway.agent.restart.RestartRule;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.translation.Declarations;
-import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.Kind;
-import io.slipway.definitions.translation.Misspellings;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.marathonapi.Scheduling;
 import io.slipway.marathonapi.TaskAdditions;
@@ -28,7 +26,6 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,35 +107,6 @@ class CatalogueTest {
                 assertThat(objections(kind, stored)).as("%s", stored).isEmpty();
             }
         }
-    }
-
-    /** So the catalogue has the defaults that the masters fill in. */
-    @Test
-    @SlowTest
-    void aMisspellingThatWasDeployedBeforeDropsNothing() throws IOException {
-        List<Json> examples = new ArrayList<>(Samples.documented());
-        List.copyOf(examples)
-                .forEach(one -> examples.add(Samples.stored(
-                        Kind.of(one), TranslatedDefinition.of(one, Kind.of(one)).json())));
-        List<Fault> refused = new ArrayList<>();
-        int tried = 0;
-        for (Json example : examples) {
-            String text = example.toString();
-            for (int end = text.indexOf("\":"); end > 0; end = text.indexOf("\":", end + 1)) {
-                if (Character.isLetter(text.charAt(end - 1))) {
-                    TranslatedDefinition translated = TranslatedDefinition.of(
-                            Json.parse(text.substring(0, end) + "x" + text.substring(end)), Kind.of(example));
-                    Json stored = translated.isTranslated()
-                            ? Samples.stored(translated.kind(), translated.json())
-                            : Json.MISSING;
-                    tried += stored.isMissing() ? 0 : 1;
-                    refused.addAll(Misspellings.dropping(translated, member -> stored, false));
-                }
-            }
-        }
-        assertThat(refused.stream().map(fault -> fault.path().toString()).distinct())
-                .isEmpty();
-        assertThat(tried).isGreaterThan(300);
     }
 
     private static List<?> objections(Kind kind, Json definition) {

@@ -6,9 +6,6 @@ import io.slipway.cli.Cli;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
-import io.slipway.definitions.translation.Kind;
-import io.slipway.definitions.translation.Misspellings;
-import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
@@ -97,10 +94,6 @@ class ValidateTest {
         assertThat(out.toString())
                 .containsPattern("a.yaml:" + line + ": error: .*/" + wrong + ": .*did you mean '?" + right + "'?\\?")
                 .contains("1 error,");
-        Json running = Samples.stored(Kind.APP, Samples.yaml(STORE));
-        assertThat(Misspellings.dropping(
-                        TranslatedDefinition.of(Samples.yaml(text), Kind.APP), member -> running, false))
-                .hasSize(1);
     }
 
     @Test

@@ -46,9 +46,10 @@ class ClientCompatibilityTest {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getFilters().getIncludes().add(new JavadocLikePackageFilter("io.slipway.client", false));
         options.getClassPathEntries().addAll(find(LIBRARIES, ".*\\.jar"));
-        // They only served masters from before the last release. The changelog names them.
+        // The changelog names each with the step to take.
         Stream.of(
                         "ReleasePlan$CodedWarning#ofOlderMasters(java.lang.String)",
+                        "ReleasePolicy#strict()",
                         "Volumes$Listing#hasNames()",
                         "Releases#checkJobs(java.util.List,io.slipway.client.ReleasePolicy,java.util.function.BooleanSupplier)")
                 .forEach(method -> options.getFilters()

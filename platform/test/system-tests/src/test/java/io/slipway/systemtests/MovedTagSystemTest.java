@@ -97,8 +97,8 @@ class MovedTagSystemTest {
 
             laptop.shell("slipway app rollback /tag/app").orFail();
             assertThat(version("app")).contains("one");
-            assertThat(deploy(GROUP.replace(":5001", ":5002"), "--var delay=0 --dry-run"))
-                    .contains("warning: cannot tell whether 127.0.0.1:5002/team/app:main");
+            assertThatThrownBy(() -> deploy(GROUP.replace(":5001", ":5002"), "--var delay=0 --dry-run"))
+                    .hasMessageContaining("the image 127.0.0.1:5002/team/app:main of /tag/app cannot be resolved");
 
             // The engine's forwarder accepts connections for a container that does not.
             assertThatThrownBy(() -> deploy(

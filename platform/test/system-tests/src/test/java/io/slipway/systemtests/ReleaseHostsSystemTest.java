@@ -78,11 +78,11 @@ class ReleaseHostsSystemTest {
 
             assertThat(deploy(0, WEB.replace(", name: http", ""), "--dry-run"))
                     .contains("portDefinitions changed", "RestartApplication");
-            assertThat(deploy(0, WEB.replace("/web", "/preview"), "--dry-run"))
+            assertThat(deploy(2, WEB.replace("/web", "/preview"), "--dry-run"))
                     .contains("does not get localhost while /web has it");
-            assertThat(deploy(0, WEB.replace("external", "externl"), "--dry-run"))
+            assertThat(deploy(2, WEB.replace("external", "externl"), "--dry-run"))
                     .contains("but edge serves external");
-            assertThat(deploy(2, WEB.replace("/web", "/preview"), "--strict")).contains("while /web has it");
+            assertThat(deploy(2, WEB.replace("/web", "/preview"), "")).contains("while /web has it");
 
             noRequestFailsWhileVersionsStartSlowlyOrEnd();
 
@@ -111,10 +111,9 @@ class ReleaseHostsSystemTest {
 
     private void aHostIsHandedOverWithoutALostRequest() throws Exception {
         Set<String> answers = underLoad(() -> {
-            assertThat(deploy(0, QUICK.replace("one", "heir"), ""))
-                    .contains("the host moves when")
-                    .doesNotContain(url);
-            assertThat(cli(0, "app status /web")).contains("Not served: edge on");
+            assertThat(deploy(0, QUICK.replace("one", "heir"), "--move-hosts"))
+                    .contains("taking the hosts from /second");
+            Await.until("the new app to answer", () -> get().equals("heir"));
             cli(0, "app remove /second --wait");
             return cli(0, "app list");
         });

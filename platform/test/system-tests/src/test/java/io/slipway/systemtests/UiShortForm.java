@@ -58,7 +58,7 @@ abstract class UiShortForm extends UiPart {
         ui.click("Edit");
         paste(changed.replace("mem:", "memory:"), program);
         PlaywrightAssertions.assertThat(ui.page().locator(".findings"))
-                .containsText(Pattern.compile("Line 5.*would lose that value"));
+                .containsText(Pattern.compile("Line 5.*did you mean 'mem'"));
         ui.fill(TEXT, changed);
         ui.sees("It is valid");
         ui.inspect("yaml-changes");

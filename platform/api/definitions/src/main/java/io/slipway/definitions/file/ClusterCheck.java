@@ -2,7 +2,6 @@ package io.slipway.definitions.file;
 
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
-import io.slipway.client.Pod;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.translation.Fault;
@@ -16,25 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compares a definition with what a cluster has. It only reads. */
-public record ClusterCheck(SlipwayClient client) implements ClusterView {
-    @Override
-    public Json running(Member member) {
-        try {
-            return switch (member.kind()) {
-                case JOB -> client.jobs().get(member.id()).json();
-                case POD -> client.pods().find(member.id()).map(Pod::definition).orElse(Json.MISSING);
-                default -> client.apps().find(member.id()).map(App::json).orElse(Json.MISSING);
-            };
-        } catch (ClientException e) {
-            // The job does not exist, or the id is not valid, for which the change itself gets the better message.
-            if (List.of(400, 404, 422).contains(e.status())) {
-                return Json.MISSING;
-            }
-            throw e;
-        }
-    }
-
-    @Override
+public record ClusterCheck(SlipwayClient client) {
+    /** The secrets and load balancers that it names, and that are known not to exist. */
     public List<Fault> faults(TranslatedDefinition translated) {
         List<Fault> faults = new ArrayList<>();
         for (Member member : translated.members()) {
@@ -57,8 +39,7 @@ public record ClusterCheck(SlipwayClient client) implements ClusterView {
         return faults;
     }
 
-    /** Edge itself reports a certificate for other hosts. */
-    @Override
+    /** Where {@code tls} has no certificate at all. Edge itself reports one for other hosts. */
     public List<Fault> missingCertificates(TranslatedDefinition translated) {
         List<Fault> faults = new ArrayList<>();
         for (Member member : translated.members()) {

@@ -92,7 +92,7 @@ public record Definition(Json json, Function<String, String> places, UnaryOperat
             }
             Template.Filled filled = Template.fill(text.text(), values);
             requireValues(name, filled.missing(), values.keySet());
-            return of(from, new SourceText(text.name(), filled.text()));
+            return of(new SourceText(text.name(), filled.text()));
         } catch (TextException e) {
             throw DeployException.invalid(e.getMessage() + ".")
                     .with(List.of(Finding.parse(text.name(), true, String.valueOf(e.getMessage()))));
@@ -167,19 +167,21 @@ public record Definition(Json json, Function<String, String> places, UnaryOperat
     private static Definition read(Submitter from, String file, Function<Yaml, Definition> ofYaml) {
         SourceText text = text(from, file);
         try {
-            return isYaml(text) ? ofYaml.apply(YamlReader.read(text)) : of(from, text);
+            return isYaml(text) ? ofYaml.apply(YamlReader.read(text)) : of(text);
         } catch (TextException e) {
             throw new DeployException(e.getMessage() + ".");
         }
     }
 
     /**
-     * Parses a definition and warns of duplicate names.
+     * Parses a definition.
      *
-     * @throws TextException if it is not a JSON object, with the position of the error
+     * @throws TextException if it is not a JSON object or has a name twice, with the position of the error
      */
-    public static Definition of(Submitter from, SourceText text) {
-        return of(text, repeat -> from.warn(text.name() + ": " + repeat.inWords() + "."));
+    public static Definition of(SourceText text) {
+        return of(text, repeat -> {
+            throw text.wrong(repeat.asError());
+        });
     }
 
     /** The same for a caller that reports duplicate names itself. */

@@ -1,57 +1,39 @@
 package io.slipway.definitions.file;
 
-import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
 import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.FieldPath;
 import io.slipway.definitions.translation.Kind;
-import io.slipway.definitions.translation.LostFields;
-import io.slipway.definitions.translation.Member;
-import io.slipway.definitions.translation.Misspellings;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns a file into what is sent, or refuses it as invalid. A short field is applied or refused, never ignored.
- * Of the other mistakes, it refuses without {@code strict} only those that would drop a value or a volume. The cluster
- * warns of the rest.
+ * Turns a file into what is sent, or refuses it as invalid: each field is applied or refused, never ignored. What depends
+ * on the cluster is checked by the masters.
  */
-public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, boolean strict) {
-    /** Asks a cluster, and warns the submitter. */
-    public static SubmissionCheck of(Submitter from, SlipwayClient client, boolean strict) {
-        return new SubmissionCheck(new ClusterCheck(client), finding -> from.warn(finding.placed()), strict);
-    }
+public final class SubmissionCheck {
+    private SubmissionCheck() {}
 
     /** For something new. */
-    public Definition adding(Definition file, Kind kind) {
-        return withoutRelease(file, checked(file, kind, member -> Json.MISSING, false));
+    public static Definition adding(Definition file, Kind kind) {
+        return withoutRelease(file, checked(file, kind));
     }
 
     /** For a question about a file, such as whether it fits. */
-    public Definition asking(Definition file) {
-        return file.as(checked(file, Kind.of(file.json()), member -> Json.MISSING, false));
+    public static Definition asking(Definition file) {
+        return file.as(releasing(file));
     }
 
-    /** For {@code deploy}. It names all unknown fields with their lines. */
-    public TranslatedDefinition releasing(Definition file) {
-        TranslatedDefinition translated = checked(file, Kind.of(file.json()), running(), false);
-        translated.faults().stream()
-                .filter(fault -> fault.isUnknown() && !meansShortField(fault))
-                .forEach(fault -> warnings.accept(file.finding(fault).warning()));
-        return translated;
+    /** For {@code deploy}. */
+    public static TranslatedDefinition releasing(Definition file) {
+        return checked(file, Kind.of(file.json()));
     }
 
     /** The field {@code release}, after {@link #releasing}. */
@@ -64,13 +46,12 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
     }
 
     /** For an update of what has this id. That of an app replaces only the fields that the file has. */
-    public Definition updating(Definition file, Kind kind, String id) {
-        boolean partial = kind == Kind.APP;
-        if (partial) {
+    public static Definition updating(Definition file, Kind kind, String id) {
+        if (kind == Kind.APP) {
             refuseShortFields(file);
         }
-        Definition sent = withoutRelease(
-                file, checked(new Definition(file.json().with("id", id), file.places()), kind, running(), partial));
+        Definition sent =
+                withoutRelease(file, checked(new Definition(file.json().with("id", id), file.places()), kind));
         return new Definition(sent.json().with("id", file.json().get("id")), sent.places(), sent.names());
     }
 
@@ -95,33 +76,14 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
         return DeployException.invalid(wrong.placed()).with(List.of(wrong));
     }
 
-    /** Asks the cluster once for each member. */
-    private Function<Member, Json> running() {
-        Map<Member, Json> known = new HashMap<>();
-        return member -> known.computeIfAbsent(member, cluster::running);
-    }
-
-    private TranslatedDefinition checked(Definition file, Kind kind, Function<Member, Json> running, boolean partial) {
+    private static TranslatedDefinition checked(Definition file, Kind kind) {
         TranslatedDefinition translated = TranslatedDefinition.of(file.json(), kind);
-        Definition placed = file.as(translated);
-        List<Fault> dropping = new ArrayList<>(Misspellings.dropping(translated, running, partial));
-        LostFields.of(translated, running).stream()
-                .filter(fault -> !partial
-                        && dropping.stream().noneMatch(one -> one.path().equals(fault.path())))
-                .forEach(dropping::add);
-        List<Fault> faults = new ArrayList<>(dropping);
-        if (strict || !translated.isTranslated()) {
-            // Arguments and options can provide what is missing.
-            translated.faults().stream()
-                    .filter(fault -> fault.type() != Fault.Type.MISSING
-                            && dropping.stream().noneMatch(one -> one.path().equals(fault.path())))
-                    .forEach(faults::add);
-        }
-        if (strict) {
-            faults.addAll(cluster.faults(translated));
-        }
+        List<Fault> faults = translated.faults().stream()
+                .filter(fault -> fault.type() != Fault.Type.MISSING) // arguments and options can provide that
+                .toList();
         if (!faults.isEmpty()) {
-            List<Finding> errors = faults.stream().map(placed::finding).toList();
+            List<Finding> errors =
+                    faults.stream().map(file.as(translated)::finding).toList();
             throw DeployException.invalid(errors.stream()
                             .map(error -> "\n  " + error.placed())
                             .collect(Collectors.joining(
@@ -130,12 +92,6 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
                                             + ", and nothing was changed:",
                                     "")))
                     .with(errors);
-        }
-        if (!strict) {
-            Stream.concat(
-                            cluster.missingCertificates(translated).stream(),
-                            translated.faults().stream().filter(SubmissionCheck::meansShortField))
-                    .forEach(fault -> warnings.accept(placed.finding(fault).warning()));
         }
         return translated;
     }
@@ -146,14 +102,5 @@ public record SubmissionCheck(ClusterView cluster, Consumer<Finding> warnings, b
                     file, "/release", "this command makes no release; use 'slipway deploy -f', or remove the field.");
         }
         return file.as(translated);
-    }
-
-    /** The cluster does not know the short form, so its warning has no suggestion. */
-    private static boolean meansShortField(Fault fault) {
-        return fault.nearest()
-                        .map(Kind.APP.shape().fields()::get)
-                        .filter(field -> field.use() == Field.Use.SHORT)
-                        .isPresent()
-                && fault.path().steps().size() == 1;
     }
 }

@@ -36,11 +36,6 @@ public record Fault(FieldPath path, Type type, String text, Optional<String> nea
         return new Fault(labels.below(mistake.label()), Type.INEFFECTIVE, mistake.text(), mistake.nearest(), false);
     }
 
-    /** The same with a further sentence. */
-    Fault adding(String more) {
-        return new Fault(path, type, text + more, nearest, isUnknown);
-    }
-
     /** Its kind for programs. */
     public Finding.Code code() {
         return isUnknown

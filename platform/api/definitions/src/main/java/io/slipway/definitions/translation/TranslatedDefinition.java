@@ -1,6 +1,7 @@
 package io.slipway.definitions.translation;
 
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.catalogue.Labels;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,28 @@ public record TranslatedDefinition(
                             draft.get(labels).fields().keySet())
                     .forEach(mistake -> faults.add(Fault.of(labels, mistake)));
         }
+        if (kind != Kind.JOB) {
+            emptyParts(written, FieldPath.ROOT, faults);
+        }
         return new TranslatedDefinition(
                 kind, written, draft.get(FieldPath.ROOT), release, List.copyOf(faults), draft.origins());
+    }
+
+    /** An empty variable must not turn an id into that of another app or group. */
+    private static void emptyParts(Json json, FieldPath path, List<Fault> faults) {
+        json.get("id")
+                .text()
+                .flatMap(PathId::emptyPart)
+                .ifPresent(why -> faults.add(new Fault(path.below("id"), Fault.Type.INEFFECTIVE, why)));
+        json.get("dependencies").texts().stream()
+                .flatMap(id -> PathId.emptyPart(id).stream())
+                .forEach(why -> faults.add(new Fault(path.below("dependencies"), Fault.Type.INEFFECTIVE, why)));
+        for (String list : List.of("apps", "pods", "groups")) {
+            List<Json> members = json.get(list).items();
+            for (int i = 0; i < members.size(); i++) {
+                emptyParts(members.get(i), path.below(list, i), faults);
+            }
+        }
     }
 
     private static int ports(Json json, Kind kind) {
@@ -62,14 +83,6 @@ public record TranslatedDefinition(
     /** Whether {@link #json} is complete. */
     public boolean isTranslated() {
         return faults.stream().noneMatch(Fault::preventsTranslation);
-    }
-
-    /** Whether the file has short fields or units, which files for Marathon do not. */
-    boolean isShort() {
-        return !origins.isEmpty()
-                || !release.isMissing()
-                || json.fields().entrySet().stream()
-                        .anyMatch(field -> !field.getValue().equals(written.get(field.getKey())));
     }
 
     /** Converts a path in {@link #json} to that in the file. */

@@ -6,7 +6,6 @@ import io.slipway.client.json.Json;
 import io.slipway.definitions.file.Definition;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.yaml.YamlReader;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,15 +40,6 @@ class ShortAccessTest {
                 .containsExactlyInAnyOrder(expected.split(" "));
         assertThat(translated.json().at("secrets", "a/key", "source").text().isPresent())
                 .isEqualTo(fields.contains("LOGIN"));
-    }
-
-    @Test
-    void aMisspeltFieldDoesNotPublishANewApp() {
-        assertThat(Misspellings.dropping(read("hosts: h, logn: {fromSecret: a/key}"), any -> Json.MISSING, false))
-                .singleElement()
-                .satisfies(fault -> assertThat(fault.text()).contains("open to everybody"));
-        assertThat(Misspellings.dropping(read("logn: note"), any -> Json.MISSING, false))
-                .isEmpty();
     }
 
     @ParameterizedTest

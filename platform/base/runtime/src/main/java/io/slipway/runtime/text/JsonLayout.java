@@ -32,9 +32,18 @@ public final class JsonLayout {
     public record Repeat(String path, int firstLine, int line) {
         /** A message without a full stop. */
         public String inWords() {
+            return places() + "; the last one counts";
+        }
+
+        /** The same for a reader that refuses it. */
+        public String asError() {
+            return places() + "; remove one of them";
+        }
+
+        private String places() {
             String lines =
                     firstLine == line ? "twice in line " + line : "in line " + firstLine + " and in line " + line;
-            return EscapedText.line(path) + " is given " + lines + "; the last one counts";
+            return EscapedText.line(path) + " is given " + lines;
         }
     }
 

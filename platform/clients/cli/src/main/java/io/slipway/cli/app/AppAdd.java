@@ -3,6 +3,7 @@ package io.slipway.cli.app;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.deploy.watch.Apps;
 import io.slipway.deploy.watch.GroupMembers;
@@ -44,15 +45,18 @@ public final class AppAdd extends ChangeCommand {
         Definition given = source.read(context(), file);
         Kind kind =
                 noun().equals("pod") || isPod(given.json()) ? Kind.POD : isGroup(given.json()) ? Kind.GROUP : Kind.APP;
-        Definition written = strict.check(context(), client()).adding(given, kind);
+        Definition written = SubmissionCheck.adding(given, kind);
         Json definition = written.json();
         String id = Apps.absolute(definition.get("id").text(""));
         if (kind == Kind.POD) {
-            report(written.sent(client().pods()::create), List.of(id), "Created pod " + id);
+            report(written.sent(strict.of(client()).pods()::create), List.of(id), "Created pod " + id);
         } else if (kind == Kind.GROUP) {
-            report(written.sent(client().groups()::create), GroupMembers.of(id, definition), "Created group " + id);
+            report(
+                    written.sent(strict.of(client()).groups()::create),
+                    GroupMembers.of(id, definition),
+                    "Created group " + id);
         } else {
-            report(written.sent(client().apps()::create), List.of(id), "Created app " + id);
+            report(written.sent(strict.of(client()).apps()::create), List.of(id), "Created app " + id);
         }
     }
 

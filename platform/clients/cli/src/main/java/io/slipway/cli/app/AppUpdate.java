@@ -4,8 +4,8 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.Change;
-import io.slipway.client.json.Json;
 import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.translation.Kind;
 import java.io.File;
 import java.util.List;
@@ -59,20 +59,13 @@ public final class AppUpdate extends ChangeCommand {
             throw CommandException.usage("give the changes as NAME=VALUE or with -f FILE, but not both.");
         }
         Definition written = source == null ? null : Definition.read(context(), source);
-        Json changes = written == null ? Definition.fields(fields) : written.json();
-        Deployed found = Deployed.get(client(), noun(), id);
-        if (written == null && !(found instanceof PodWorkload)) {
-            changes = strict.check(context(), client())
-                    .updating(new Definition(changes, path -> "the arguments"), Kind.APP, found.id())
-                    .json();
-        }
-        Change change = written == null
-                ? found.update(changes, force)
-                : strict.check(context(), client())
-                        .updating(written, found instanceof PodWorkload ? Kind.POD : Kind.APP, found.id())
-                        .sent(json -> found instanceof PodWorkload pod
-                                ? pod.replace(json, force)
-                                : found.update(json, force));
+        Definition given =
+                written == null ? new Definition(Definition.fields(fields), path -> "the arguments") : written;
+        Deployed found = Deployed.get(strict.of(client()), noun(), id);
+        Change change = SubmissionCheck.updating(given, found instanceof PodWorkload ? Kind.POD : Kind.APP, found.id())
+                .sent(json -> written != null && found instanceof PodWorkload pod
+                        ? pod.replace(json, force)
+                        : found.update(json, force));
         report(change, List.of(found.id()), "Updated " + found.noun() + " " + found.id());
         if (!json() && new App(found.json()).labels().keySet().stream().anyMatch(name -> name.endsWith("_VHOST"))) {
             terminal().note("What its hosts answer now is not checked; 'slipway deploy' does that.");

@@ -1,19 +1,16 @@
 package io.slipway.cli.app;
 
-import io.slipway.cli.connection.Context;
+import io.slipway.client.Refusal;
 import io.slipway.client.SlipwayClient;
-import io.slipway.definitions.file.SubmissionCheck;
 import picocli.CommandLine.Option;
 
 /** The option {@code --strict} of the commands that send a file. */
 public final class StrictOption {
-    @Option(
-            names = "--strict",
-            description = "Refuse a file with unknown fields or labels, or with secrets that do not exist.")
+    @Option(names = "--strict", description = "Refuse the change if the cluster has any warning about it.")
     private boolean strict;
 
-    /** What reads the file accordingly. */
-    public SubmissionCheck check(Context context, SlipwayClient client) {
-        return SubmissionCheck.of(context, client, strict);
+    /** The client that sends the change. */
+    public SlipwayClient of(SlipwayClient client) {
+        return strict ? client.refusing(Refusal.ALL) : client;
     }
 }

@@ -28,9 +28,7 @@ public final class ComposeOptions {
             description = "Compose: host name at edge for the published port 80, or the only one for HTTP. Repeatable.")
     private List<String> hosts = List.of();
 
-    @Option(
-            names = "--strict",
-            description = "Fail if anything would differ from what the file says, such as an unknown field.")
+    @Option(names = "--strict", description = "Count warnings as errors, and change nothing if there is one.")
     private boolean strict;
 
     ComposeFiles files() {

@@ -87,6 +87,11 @@ public final class DeployCommand extends ApiCommand {
             description = "Remove the apps and pods that have left the group of the file. Their data stays.")
     private boolean removeOrphans;
 
+    @Option(
+            names = "--move-hosts",
+            description = "Take its hosts from the apps that have them, as soon as it is live. These apps restart.")
+    private boolean moveHosts;
+
     /** Made by the command tree. */
     DeployCommand(Context context) {
         super(context);
@@ -94,7 +99,11 @@ public final class DeployCommand extends ApiCommand {
 
     @Override
     protected void run() {
-        DeployOptions chosen = options.chosen().job(job).registry(registry).prune(removeOrphans);
+        DeployOptions chosen = options.chosen()
+                .job(job)
+                .registry(registry)
+                .prune(removeOrphans)
+                .moveHosts(moveHosts);
         variables.addTo(chosen, context(), artifactSha256());
         compose.addTo(chosen);
         options.run(deployer().files(files, chosen));

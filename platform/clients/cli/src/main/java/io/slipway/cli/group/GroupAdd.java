@@ -5,6 +5,7 @@ import io.slipway.cli.app.FileArgument;
 import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.connection.Context;
 import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.deploy.watch.Apps;
 import io.slipway.deploy.watch.GroupMembers;
@@ -38,8 +39,11 @@ final class GroupAdd extends ChangeCommand {
 
     @Override
     protected void run() {
-        Definition written = strict.check(context(), client()).adding(source.read(context(), file), Kind.GROUP);
+        Definition written = SubmissionCheck.adding(source.read(context(), file), Kind.GROUP);
         String id = Apps.absolute(written.json().get("id").text(""));
-        report(written.sent(client().groups()::create), GroupMembers.of(id, written.json()), "Created group " + id);
+        report(
+                written.sent(strict.of(client()).groups()::create),
+                GroupMembers.of(id, written.json()),
+                "Created group " + id);
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Deployment;
 import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.deploy.watch.GroupMembers;
 import java.util.List;
@@ -56,7 +57,7 @@ final class GroupUpdate extends ChangeCommand {
     protected void run() {
         Definition given = source.read(context(), file);
         Group group = Group.get(client(), id);
-        Definition written = strict.check(context(), client()).updating(given, Kind.GROUP, group.id());
+        Definition written = SubmissionCheck.updating(given, Kind.GROUP, group.id());
         List<String> deleted = written.sent(json -> client().groups().plan(group.id(), json)).stream()
                 .flatMap(List::stream)
                 .filter(action -> action.action().startsWith("Stop"))
@@ -67,7 +68,7 @@ final class GroupUpdate extends ChangeCommand {
             consent.require(context(), () -> "Update " + group.id() + "?", "nothing was changed");
         }
         report(
-                written.sent(json -> client().groups().update(group.id(), json, force)),
+                written.sent(json -> strict.of(client()).groups().update(group.id(), json, force)),
                 GroupMembers.of(group.id(), written.json()),
                 "Updated group " + group.id());
     }

@@ -8,6 +8,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.Job;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.translation.Kind;
 import java.io.File;
 import org.jspecify.annotations.Nullable;
@@ -47,14 +48,13 @@ final class JobAdd extends ApiCommand {
         String file = argument != null && !options.hasProgram() && isFile(argument) ? argument : null;
         String id = argument == null || file != null ? null : JobId.of(argument);
         Definition given = file == null ? options.definition(context()) : Definition.read(context(), file);
-        Definition written =
-                given == null ? null : strict.check(context(), client()).adding(given, Kind.JOB);
+        Definition written = given == null ? null : SubmissionCheck.adding(given, Kind.JOB);
         if (written == null && id == null) {
             throw CommandException.usage("give the id of the job and its command, or a definition with -f FILE.");
         }
         Json base = written == null ? Json.object() : written.json();
         Json definition = options.applied(id == null ? base : base.with("id", id));
-        Job job = JobOptions.sent(written, () -> client().jobs().create(definition));
+        Job job = JobOptions.sent(written, () -> strict.of(client()).jobs().create(definition));
         if (json()) {
             terminal().json(job.json());
             return;

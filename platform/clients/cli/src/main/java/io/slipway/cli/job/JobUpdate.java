@@ -8,6 +8,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.Job;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.file.Definition;
+import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.translation.Kind;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -48,11 +49,10 @@ final class JobUpdate extends ApiCommand {
             throw CommandException.usage("there is nothing to change; use options such as --cron, or -f FILE.");
         }
         Definition given = options.definition(context());
-        Definition written =
-                given == null ? null : strict.check(context(), client()).updating(given, Kind.JOB, id);
+        Definition written = given == null ? null : SubmissionCheck.updating(given, Kind.JOB, id);
         Json base = written == null ? definition(client().jobs().get(id)) : written.json();
         Json definition = options.applied(base);
-        Job job = JobOptions.sent(written, () -> client().jobs().update(id, definition));
+        Job job = JobOptions.sent(written, () -> strict.of(client()).jobs().update(id, definition));
         if (json()) {
             terminal().json(job.json());
             return;

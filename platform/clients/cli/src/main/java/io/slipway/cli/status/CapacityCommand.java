@@ -78,8 +78,7 @@ public final class CapacityCommand extends ApiCommand {
             throw CommandException.usage("give either --file or --without.");
         }
         Definition written = Definition.read(context(), name);
-        Capacity.Forecast forecast =
-                SubmissionCheck.of(context(), client(), false).asking(written).sent(client().capacity()::fit);
+        Capacity.Forecast forecast = SubmissionCheck.asking(written).sent(client().capacity()::fit);
         if (json()) {
             terminal().json(forecast.json());
         } else {

@@ -54,7 +54,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
         Source written = source(folder);
         Source source = Repositories.expand(written);
         releaser.warnings().drop(source::resolves);
-        releaser.terms().forFolder();
+        releaser.terms().forFolder(source.dependencies());
         Cluster cluster = new Cluster(releaser, source, chosen.rights.prune());
         Kinds kinds = new Kinds(ObjectKind.of(cluster));
         Records records = records(cluster, source);
@@ -148,7 +148,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
         ReviewedPlan present =
                 ReviewedPlan.of(plan, releaser.client().clusterId().orElse(""), chosen.rights.wipe());
         chosen.reviewed.ifPresent(file -> {
-            Json json = Definition.of(releaser.caller(), Definition.text(releaser.caller(), file.toString()))
+            Json json = Definition.of(Definition.text(releaser.caller(), file.toString()))
                     .json();
             List<String> objections = new ReviewedPlan(json).objections(present);
             if (!objections.isEmpty()) {

@@ -42,10 +42,14 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
         for (ObjectKind kind : kinds.all()) {
             cluster.awaitRights(steps.stream()
                     .anyMatch(step -> step.action().changes() && step.object().is(ObjectType.TEAM, ObjectType.POLICY)));
+            cluster.awaitImages(steps.stream()
+                    .anyMatch(step -> step.action().changes()
+                            && step.object().is(ObjectType.SECRET, ObjectType.TEAM, ObjectType.PACKAGE)));
             steps.addAll(kind.plan(
                     objects.stream().filter(object -> kind.has(object.type())).toList(), errors));
         }
         cluster.awaitRights(false);
+        cluster.awaitImages(false);
         if (errors.isEmpty()) {
             records.preview().ifPresent(terms -> errors.addAll(terms.objections(workloads(steps.stream()))));
         }

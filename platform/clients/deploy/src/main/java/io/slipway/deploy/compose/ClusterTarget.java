@@ -12,9 +12,6 @@ import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
 import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.Kind;
-import io.slipway.definitions.translation.LostFields;
-import io.slipway.definitions.translation.Member;
-import io.slipway.definitions.translation.Misspellings;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,7 +23,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Answers a translation from the facts of a cluster, and from the given sources of images and secrets. */
 record ClusterTarget(
@@ -137,18 +133,8 @@ record ClusterTarget(
     @Override
     public Json longForm(Json app, BiConsumer<String, String> faults) {
         TranslatedDefinition translated = TranslatedDefinition.of(app, Kind.APP);
-        Function<Member, Json> running = member -> facts.present().stream()
-                .filter(one -> one.id().equals(member.id()))
-                .map(App::json)
-                .findFirst()
-                .orElse(Json.MISSING);
-        Stream.of(
-                        translated.faults().stream()
-                                .filter(Fault::preventsTranslation)
-                                .toList(),
-                        Misspellings.dropping(translated, running, false),
-                        LostFields.inAnyForm(translated, running))
-                .flatMap(List::stream)
+        translated.faults().stream()
+                .filter(fault -> fault.type() != Fault.Type.MISSING)
                 .forEach(fault -> faults.accept(fault.path().steps().get(0).toString(), "x-slipway" + fault.inWords()));
         return translated.json();
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ public final class ComposeDeployment {
     private final Request request;
     private final ProjectFolder folder;
     private final Set<Build> builds = new LinkedHashSet<>();
+    private final Set<String> pending = new TreeSet<>();
 
     /**
      * What the user has asked for.
@@ -113,6 +115,10 @@ public final class ComposeDeployment {
         warnOfPasswords(patience);
         earlier.refuseLeftBehind(translation); // the images may have volumes that the file does not name
         earlier.takeOver(request.dryRun);
+        if (request.dryRun) {
+            pending.addAll(secrets.missing());
+            builds.forEach(build -> pending.add(unbuiltName(build, registry)));
+        }
         if (!request.dryRun) {
             secrets.store(path -> caller.note("stored the secret " + path));
         } else if (project.services().values().stream().anyMatch(service -> service.has("build"))) {
@@ -130,6 +136,11 @@ public final class ComposeDeployment {
     /** The images that a deployment builds. */
     public List<Build> builds() {
         return List.copyOf(builds);
+    }
+
+    /** The secrets and images that a dry run names without storing or building them. */
+    public Set<String> pending() {
+        return Set.copyOf(pending);
     }
 
     /** The apps whose services are gone. */
@@ -151,13 +162,15 @@ public final class ComposeDeployment {
                     .wrong("the agents need a registry for built images; run 'slipway package"
                             + " install registry', or name one with --registry");
         }
-        return new ImageFacts(
-                facts.present().stream()
-                        .filter(app -> app.id().equals("/" + build.repository()))
-                        .flatMap(app -> app.json().at("container", "docker", "image").text().stream())
-                        .findFirst()
-                        .orElse(registry.orElse("localhost") + "/" + build.repository()),
-                build.ports());
+        return new ImageFacts(unbuiltName(build, registry), build.ports());
+    }
+
+    private String unbuiltName(Build build, Optional<String> registry) {
+        return facts.present().stream()
+                .filter(app -> app.id().equals("/" + build.repository()))
+                .flatMap(app -> app.json().at("container", "docker", "image").text().stream())
+                .findFirst()
+                .orElse(registry.orElse("localhost") + "/" + build.repository());
     }
 
     private void requireFreePorts(Translation planned, Patience patience) {

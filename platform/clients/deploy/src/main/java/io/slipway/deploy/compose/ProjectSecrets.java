@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -21,6 +22,11 @@ final class ProjectSecrets {
 
     ProjectSecrets(SlipwayClient client) {
         this.client = client;
+    }
+
+    /** The paths that {@link #store} writes. */
+    Set<String> missing() {
+        return Set.copyOf(missing.keySet());
     }
 
     /** The path that has the value, or that will have it after {@link #store}. */

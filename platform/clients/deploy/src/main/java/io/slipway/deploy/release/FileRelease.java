@@ -4,17 +4,16 @@ import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.file.ClusterCheck;
 import io.slipway.definitions.file.Definition;
 import io.slipway.definitions.file.Specification;
 import io.slipway.definitions.file.SubmissionCheck;
 import io.slipway.definitions.file.Variables;
-import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.deploy.Event;
 import io.slipway.deploy.compose.ComposeDeployment;
 import io.slipway.deploy.compose.ComposeFiles;
-import io.slipway.runtime.codes.WarningCode;
 import io.slipway.runtime.text.SourceText;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,31 +71,24 @@ public record FileRelease(Releaser releaser, Choices chosen) {
         return Definition.filled(releaser.caller(), text, name, values).withFilesBeside(file);
     }
 
-    private SubmissionCheck check() {
-        return SubmissionCheck.of(
-                releaser.caller(), releaser.client(), releaser.terms().chosen().strict());
-    }
-
-    private TranslatedDefinition translated(Definition file) {
-        TranslatedDefinition translated = releaser.patiently(() -> check().releasing(file));
-        List<String> unknown = translated.faults().stream()
-                .filter(Fault::isUnknown)
-                .map(fault -> fault.path().name())
-                .toList();
-        // The cluster names the unknown fields again, without their lines.
-        releaser.warnings()
-                .drop(warning -> warning.is(WarningCode.UNKNOWN_FIELD)
-                        && unknown.stream().anyMatch(name -> warning.subject().endsWith("/" + name)));
-        return translated;
-    }
-
     private Event.Result release(Definition file) {
-        TranslatedDefinition translated = translated(file);
+        TranslatedDefinition translated = SubmissionCheck.releasing(file);
+        releaser.terms()
+                .warn(
+                        releaser
+                                .patiently(() -> new ClusterCheck(releaser.client()).missingCertificates(translated))
+                                .stream()
+                                .map(fault -> file.as(translated).finding(fault).placed())
+                                .toList(),
+                        releaser.caller()::warn);
         releaser.terms().fallBackOn(SubmissionCheck.policy(file, translated));
         Orphans orphans = new Orphans(releaser.caller(), releaser.client());
         List<App> absent = translated.kind() == Kind.GROUP
                 ? releaser.patiently(() -> orphans.of(Specification.of(translated.json()), chosen.removeOrphans))
                 : List.of();
+        if (!chosen.removeOrphans) { // they are named after the release
+            releaser.terms().warn(absent.stream().map(Orphans::warning).toList(), text -> {});
+        }
         releaser.terms().absent(absent, chosen.removeOrphans);
         Event.Result result = releaser.release(file.as(translated), chosen.job.orElse(null));
         orphans.handle(absent, chosen.removeOrphans, releaser.terms().dryRun());
@@ -107,7 +99,7 @@ public record FileRelease(Releaser releaser, Choices chosen) {
     public Event.Result compare(Definition file) {
         Definition sent = file;
         try {
-            sent = file.as(translated(file));
+            sent = SubmissionCheck.asking(file);
         } catch (DeployException e) {
             e.findings().forEach(finding -> releaser.caller().warn(finding.placed()));
         }

@@ -10,10 +10,13 @@ import io.slipway.deploy.Caller;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The apps and pods that run in the groups of a file, which does not have them. Packages are none. */
 record Orphans(Caller caller, SlipwayClient client) {
+    private static final Pattern CLAIM = Pattern.compile("\"(HAPROXY_|DCOS_SERVICE_NAME|(?i:VIP))");
+
     /** @param needed whether a failure to find them ends the command */
     List<App> of(Specification file, boolean needed) {
         Set<String> groups = new HashSet<>(Set.of(file.id()));
@@ -31,11 +34,20 @@ record Orphans(Caller caller, SlipwayClient client) {
                         || volume.get("named").isObject());
     }
 
+    /** Whether it may have a host, a service port at edge, a service name or a virtual IP. */
+    static boolean hasClaims(App app) {
+        return CLAIM.matcher(app.json().toString()).find();
+    }
+
+    static String warning(App orphan) {
+        return orphan.id() + " is not in the file; a deployment with --remove-orphans removes it.";
+    }
+
     /** Names or removes them. Their data stays. */
     void handle(List<App> orphans, boolean remove, boolean dryRun) {
         for (App orphan : orphans) {
             if (!remove) {
-                caller.warn(orphan.id() + " is not in the file; a deployment with --remove-orphans removes it.");
+                caller.warn(warning(orphan));
                 continue;
             }
             caller.note((dryRun ? "would remove " : "removing ") + orphan.id() + ", which is not in the file"

@@ -5,6 +5,7 @@ import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.Deployment;
 import io.slipway.client.Master;
+import io.slipway.client.Refusal;
 import io.slipway.client.Release;
 import io.slipway.client.ReleasePlan;
 import io.slipway.client.ReleasePolicy;
@@ -87,6 +88,7 @@ final class ReleaseRunner {
                     .forEach(ReleaseRunner::requireOverlap);
         }
         this.desired = counted.withLabels(request.buildInfo.labels());
+        releaser.terms().warn(ofDefinitions().toList(), text -> {}); // they are shown with the changes
     }
 
     /** The services of a Compose project that get new tasks because their definitions have changed. */
@@ -99,7 +101,7 @@ final class ReleaseRunner {
                         .map(app -> BuildInfo.of(app.labels()).labels())
                         .orElse(Map.of()))
                 .apps();
-        List<String> restarted = client.apps().plan(relabelled).stream()
+        List<String> restarted = client.refusing(Refusal.NOTHING).apps().plan(relabelled).stream()
                 .flatMap(List::stream)
                 .filter(action -> action.action().startsWith("Restart"))
                 .map(action -> action.app())
@@ -212,16 +214,23 @@ final class ReleaseRunner {
 
     /** One line for each probable mistake in the definitions. */
     private List<String> warnings(ReleaseDiff diff) {
-        Stream<String> ofApps = desired.apps().stream()
-                .flatMap(app -> Stream.concat(
-                                DefinitionWarnings.on(app, request.policy.minRunning()).stream(),
-                                diff.keepsTasks(app.get("id").text(""))
-                                        ? OutdatedSecrets.warnings(client, app).stream()
-                                        : Stream.empty())
+        Stream<String> ofSecrets = desired.apps().stream()
+                .filter(app -> diff.keepsTasks(app.get("id").text("")))
+                .flatMap(app -> OutdatedSecrets.warnings(client, app).stream()
                         .map(text -> app.get("id").text("") + ": " + text));
-        return Stream.concat(ofApps, diff.plan().warnings().stream().map(EscapedText::line))
+        return Stream.of(
+                        ofDefinitions(),
+                        ofSecrets,
+                        diff.plan().warnings().stream().map(EscapedText::line))
+                .flatMap(texts -> texts)
                 .map(text -> "warning: " + text)
                 .toList();
+    }
+
+    private Stream<String> ofDefinitions() {
+        return desired.apps().stream()
+                .flatMap(app -> DefinitionWarnings.on(app, request.policy.minRunning()).stream()
+                        .map(text -> app.get("id").text("") + ": " + text));
     }
 
     private String interrupted(ClusterRelease release) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class ReleaseTerms {
     private boolean expectsRestarts;
     private @Nullable ReleaseField ofFile;
     private Consumer<Release> onStart = release -> {};
+    private Function<Json, Stream<String>> expected = app -> Stream.empty();
     private UnaryOperator<ReleasePolicy> absent = UnaryOperator.identity();
 
     /**
@@ -50,6 +52,7 @@ public final class ReleaseTerms {
             boolean untilHold,
             boolean force,
             boolean strict,
+            boolean moveHosts,
             BuildInfo build) {}
 
     /** @param patient whether requests are repeated while no master answers */
@@ -79,8 +82,13 @@ public final class ReleaseTerms {
         return ofFile == null ? ReleaseField.of(Json.MISSING) : ofFile;
     }
 
-    /** Sets the defaults of a folder, whose files are all that a release depends on. */
-    public void forFolder() {
+    /**
+     * Sets the defaults of a folder, whose files are all that a release depends on.
+     *
+     * @param later the dependencies of an app that the folder brings
+     */
+    public void forFolder(Function<Json, Stream<String>> later) {
+        expected = later;
         ofFolder = true;
     }
 
@@ -98,16 +106,35 @@ public final class ReleaseTerms {
         expectsRestarts = expected;
     }
 
-    /** Names the apps that have left the files, of which only those with volumes matter to a release. */
+    /** Names the apps that have left the files. Only those with volumes, hosts or names matter to a release. */
     public void absent(Collection<App> apps, boolean removed) {
-        List<String> ids =
-                apps.stream().filter(Orphans::hasData).map(App::id).sorted().toList();
+        List<String> ids = apps.stream()
+                .filter(app -> Orphans.hasData(app) || Orphans.hasClaims(app))
+                .map(App::id)
+                .sorted()
+                .toList();
         absent = policy -> policy.withAbsent(ids, removed);
     }
 
     /** Returns a policy with the choices that hold for all releases. */
     public ReleasePolicy completed(ReleasePolicy policy) {
-        return absent.apply(chosen.strict || ofFolder ? policy.strict() : policy);
+        return absent.apply(chosen.moveHosts ? policy.movingHosts() : policy);
+    }
+
+    /** Returns a policy that lets these apps name what is provided later, and what the caller adds to that. */
+    ReleasePolicy expecting(ReleasePolicy policy, List<Json> apps, Collection<String> provided) {
+        return policy.expecting(Stream.concat(apps.stream().flatMap(expected), provided.stream())
+                .distinct()
+                .toList());
+    }
+
+    /** Passes on warnings that are known before a change, or refuses it if they count as errors. */
+    void warn(List<String> warnings, Consumer<String> listener) {
+        if (chosen.strict && !warnings.isEmpty()) {
+            throw DeployException.invalid(
+                    "--strict allows no warnings, so nothing was changed:\n  " + String.join("\n  ", warnings));
+        }
+        warnings.forEach(listener);
     }
 
     /** For apps that are all new. A folder removes them if they fail, since they would hold up its next run. */

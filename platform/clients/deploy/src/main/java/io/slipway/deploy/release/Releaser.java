@@ -17,6 +17,7 @@ import io.slipway.deploy.Event;
 import io.slipway.deploy.compose.ComposeDeployment;
 import io.slipway.deploy.watch.ClusterWarnings;
 import io.slipway.deploy.watch.OutageRetry;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,8 +60,11 @@ public record Releaser(Caller caller, SlipwayClient client, String url, ReleaseT
      * What a release would change. A viewer gets the answer too, but without tags that have moved.
      *
      * @param present the apps and pods that exist, by id
+     * @param provided the secrets and images that are there when it is released
      */
-    public ReleasePlan preview(List<Json> apps, ReleasePolicy policy, Map<String, App> present) {
+    public ReleasePlan preview(
+            List<Json> apps, ReleasePolicy chosen, Map<String, App> present, Collection<String> provided) {
+        ReleasePolicy policy = terms.expecting(chosen, apps, provided);
         List<Json> counted = counted(apps, present);
         try {
             return warnings.sifted(() -> client.releases().preview(counted, policy, outageRetry()::hasTimeLeft));
@@ -88,10 +92,14 @@ public record Releaser(Caller caller, SlipwayClient client, String url, ReleaseT
      * @param job the command of a further job
      */
     public Event.Result release(Definition definition, @Nullable String job) {
+        return release(definition, job, List.of());
+    }
+
+    private Event.Result release(Definition definition, @Nullable String job, Collection<String> provided) {
         Specification desired = Specification.of(definition.json());
         List<Json> jobs = JobSpecification.of(definition.json(), desired, job);
         try {
-            return run(desired, jobs, terms.chosen().build());
+            return run(desired, jobs, terms.chosen().build(), provided);
         } catch (ClientException e) {
             if (e.status() == 400 || e.status() == 422) {
                 throw DeployException.invalid("the cluster rejected the definition, and nothing was changed: "
@@ -118,7 +126,7 @@ public record Releaser(Caller caller, SlipwayClient client, String url, ReleaseT
             if (deployment.replacesApps()) {
                 deployment.removeReplaced();
             }
-            result = release(deployment.definition(), job);
+            result = release(deployment.definition(), job, deployment.pending());
         } catch (ClientException e) {
             throw deployment.explained(e);
         } catch (DeployException e) {
@@ -144,14 +152,24 @@ public record Releaser(Caller caller, SlipwayClient client, String url, ReleaseT
     }
 
     Event.Result run(Specification desired, List<Json> jobs, BuildInfo build) {
-        ReleaseRunner.Request request = new ReleaseRunner.Request(
-                desired,
-                build,
-                terms.policy().withJobs(jobs),
-                terms.chosen().force(),
-                terms.chosen().untilHold());
-        ReleaseRunner release = new ReleaseRunner(this, request);
-        return terms.dryRun() ? release.dryRun() : release.run();
+        return run(desired, jobs, build, List.of());
+    }
+
+    private Event.Result run(Specification desired, List<Json> jobs, BuildInfo build, Collection<String> provided) {
+        ReleasePolicy policy = terms.expecting(terms.policy().withJobs(jobs), desired.apps(), provided);
+        HostMove move = new HostMove(this);
+        List<Json> givers = terms.chosen().moveHosts() ? move.givers(desired, policy) : List.of();
+        ReleaseRunner release = new ReleaseRunner(
+                this,
+                new ReleaseRunner.Request(
+                        desired,
+                        build,
+                        policy,
+                        terms.chosen().force(),
+                        terms.chosen().untilHold()));
+        Event.Result result = terms.dryRun() ? release.dryRun() : release.run();
+        givers.forEach(move::take);
+        return result;
     }
 
     OutageRetry outageRetry() {

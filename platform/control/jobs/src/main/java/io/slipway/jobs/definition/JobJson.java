@@ -11,6 +11,7 @@ import io.slipway.marathonapi.LabelWarnings;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.runtime.codes.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,7 +82,7 @@ public final class JobJson {
         List<Schedule> schedules = schedules(fields);
         fields.done();
         check(findings.violations());
-        findings.remarks().addAll(LabelWarnings.of(JobApp.of(job)));
+        findings.remarks().addAll(Warning.messages(LabelWarnings.of(JobApp.of(job))));
         return new Read(job, schedules, findings.remarks());
     }
 

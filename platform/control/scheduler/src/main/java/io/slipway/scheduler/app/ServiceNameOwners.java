@@ -8,6 +8,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.runtime.codes.Warning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +22,7 @@ public final class ServiceNameOwners {
     private ServiceNameOwners() {}
 
     /** Returns a warning for each updated app whose service name belongs to another app. */
-    public static List<String> warnings(Group root, Collection<AppUpdate> updates) {
+    public static List<Warning> warnings(Group root, Collection<AppUpdate> updates) {
         Map<PathId, String> wanted = new TreeMap<>();
         updates.forEach(update -> {
             String name = ServiceLabels.name(labels(update));
@@ -33,29 +34,32 @@ public final class ServiceNameOwners {
     }
 
     /** The same for a pod. */
-    public static List<String> warnings(Group root, PodDefinition pod) {
+    public static List<Warning> warnings(Group root, PodDefinition pod) {
         String name = ServiceLabels.name(pod.labels());
         return name.isEmpty() ? List.of() : warnings(root, Map.of(pod.id(), name));
     }
 
-    private static List<String> warnings(Group root, Map<PathId, String> wanted) {
+    private static List<Warning> warnings(Group root, Map<PathId, String> wanted) {
         if (wanted.isEmpty()) {
             return List.of();
         }
         Map<String, PathId> owners = owners(root, wanted.values());
-        List<String> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         wanted.forEach((id, name) -> {
             PathId owner = owners.computeIfAbsent(name, free -> id);
             if (!owner.equals(id)) {
-                warnings.add("the service name '" + name + "' of " + id + " still belongs to " + owner
-                        + ", which had it first: /service/" + name + "/ routes to that app");
+                warnings.add(Warning.taken(
+                        id,
+                        "/labels/DCOS_SERVICE_NAME",
+                        "the service name '" + name + "' of " + id + " still belongs to " + owner
+                                + ", which had it first: /service/" + name + "/ routes to that app; choose another"));
             }
         });
         return warnings;
     }
 
     /** As {@link #warnings(Group, Collection)}, for all apps in {@code update}. */
-    public static List<String> warnings(Group root, GroupUpdate update) {
+    public static List<Warning> warnings(Group root, GroupUpdate update) {
         List<AppUpdate> apps = new ArrayList<>();
         collect(update, apps);
         return warnings(root, apps);

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.group;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.NameUse;
 import io.slipway.marathonapi.NetworkName;
@@ -7,6 +8,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VipLabel;
+import io.slipway.runtime.codes.Warning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +26,7 @@ final class TakenVips {
     private record Place(NetworkName name, int port, String protocol) {}
 
     /** Searches the whole tree, but only if one of {@code ids} has a virtual IP. */
-    static List<String> warnings(Collection<PathId> ids, Group root) {
+    static List<Warning> warnings(Collection<PathId> ids, Group before, Group root) {
         List<RunSpec> asking = ids.stream()
                 .sorted()
                 .flatMap(id -> root.runSpec(id).stream())
@@ -38,20 +40,30 @@ final class TakenVips {
                             .forEach(place -> users.computeIfAbsent(place, any -> new ArrayList<>())
                                     .add(spec)));
         }
-        Set<String> warnings = new LinkedHashSet<>();
+        Set<Warning> warnings = new LinkedHashSet<>();
         for (RunSpec spec : asking) {
+            Map<Place, String> had =
+                    before.runSpec(spec.id()).map(TakenVips::places).orElse(Map.of());
             places(spec)
                     .forEach((place, label) -> users.getOrDefault(place, List.of()).stream()
                             .filter(other -> !VipLabel.owner(other.id(), other.labels())
                                     .equals(VipLabel.owner(spec.id(), spec.labels())))
                             .findFirst()
-                            .ifPresent(
-                                    other -> warnings.add("the VIP " + label + " of " + spec.id() + " is also used by "
-                                            + other.id()
-                                            + ": only the one that"
-                                            + " had it first gets connections; see 'slipway vip list'")));
+                            .ifPresent(other -> warnings.add(taken(spec, label, other, !had.containsKey(place)))));
         }
         return List.copyOf(warnings);
+    }
+
+    /** @param isNew whether it asks for it now; else it may be the one that had it first */
+    private static Warning taken(RunSpec spec, String vip, RunSpec other, boolean isNew) {
+        String field = spec instanceof AppDefinition app
+                ? app.portDefinitions().isEmpty() ? "/container/portMappings" : "/portDefinitions"
+                : "/containers";
+        return Warning.taken(
+                spec.id(),
+                isNew ? field : "",
+                "the VIP " + vip + " of " + spec.id() + " is also used by " + other.id()
+                        + ": only the one that had it first gets connections; choose another, or remove it there");
     }
 
     private static Map<Place, String> places(RunSpec spec) {

@@ -4,31 +4,41 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Volume;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Warnings about volumes that are valid, but do not keep or protect data as their author may expect. Pure. */
 final class VolumeRemarks {
     private VolumeRemarks() {}
 
-    static List<String> on(AppDefinition app) {
+    static List<Warning> on(AppDefinition app) {
         Container container = app.container();
         if (container == null) {
             return List.of();
         }
-        List<String> remarks = new ArrayList<>();
-        for (Volume volume : container.volumes()) {
+        List<Warning> remarks = new ArrayList<>();
+        for (int i = 0; i < container.volumes().size(); i++) {
+            Volume volume = container.volumes().get(i);
+            String field = "/container/volumes(" + i + ")";
             if (volume instanceof Volume.Host host && isEmptyAtStart(app, container, host.hostPath())) {
-                remarks.add("hostPath '" + host.hostPath() + "' of " + app.id()
-                        + " is in the sandbox, so each task gets a new, empty folder"
-                        + (app.fetch().isEmpty() ? "" : " unless 'fetch' provides it")
-                        + "; use 'persistent' in its place for data, or 'files' for a file of your machine");
+                remarks.add(Warning.ineffective(
+                        app.id(),
+                        app.fetch().isEmpty() ? field : "", // an archive may have the folder
+                        "hostPath '" + host.hostPath() + "' of " + app.id()
+                                + " is in the sandbox, so each task gets a new, empty folder"
+                                + (app.fetch().isEmpty() ? "" : " unless 'fetch' provides it")
+                                + "; use 'persistent' in its place for data, or 'files' for a file of your machine"));
             } else if (volume instanceof Volume.External external) {
-                external(app, external)
-                        .forEach(remark ->
-                                remarks.add("external volume '" + external.name() + "' of " + app.id() + " " + remark));
+                String start = "external volume '" + external.name() + "' of " + app.id() + " ";
+                harms(app, external).forEach(text -> remarks.add(Warning.ineffective(app.id(), field, start + text)));
+                ignoredSize(external)
+                        .ifPresent(text -> remarks.add(new Warning(
+                                WarningCode.OTHER, start + text, app.id().toString(), "")));
             }
         }
         return remarks;
@@ -54,20 +64,11 @@ final class VolumeRemarks {
         return path.replaceFirst("^\\./", "").split("/", 2)[0];
     }
 
-    private static List<String> external(AppDefinition app, Volume.External volume) {
+    private static List<String> harms(AppDefinition app, Volume.External volume) {
         List<String> remarks = new ArrayList<>();
-        String driver = volume.driver();
-        if (driver.isEmpty()) {
+        if (volume.driver().isEmpty()) {
             remarks.add("has no option dvdi/driver, so its options are ignored, and each node creates a local volume"
                     + " of its own; name a driver, or 'local'");
-        }
-        boolean local = driver.isEmpty() || driver.equals("local");
-        if (volume.size() != null) {
-            remarks.add(
-                    local
-                            ? "has a size, which is ignored for local volumes"
-                            : "has a size, which is ignored unless the driver '" + driver
-                                    + "' creates the volume and knows the option size");
         }
         if (!volume.isLocal()
                 && !volume.shared()
@@ -77,5 +78,14 @@ final class VolumeRemarks {
                     + " meant");
         }
         return remarks;
+    }
+
+    private static Optional<String> ignoredSize(Volume.External volume) {
+        String driver = volume.driver();
+        return Optional.ofNullable(volume.size())
+                .map(any -> driver.isEmpty() || driver.equals("local")
+                        ? "has a size, which is ignored for local volumes"
+                        : "has a size, which is ignored unless the driver '" + driver
+                                + "' creates the volume and knows the option size");
     }
 }

@@ -9,29 +9,31 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
+import io.slipway.runtime.words.Suggestions;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the hosts of a new release that would not lead to its apps, before anything is changed. Used once. */
+/** Finds the hosts of a change that would not lead to its apps, before anything is changed. Used once. */
 public final class HostCheck {
     private static final int SHOWN_MAX = 20;
     private static final Pattern MARATHON_LB = Pattern.compile("marathon[-_]lb");
 
     private final Group before;
     private final Group after;
-    private final List<PathId> released;
+    private final Collection<PathId> released;
     private final Edges edges;
-    private final Set<Warning> refusals = new LinkedHashSet<>();
     private final Set<Warning> warnings = new LinkedHashSet<>();
 
     /** @param after the tree with the new versions */
-    public HostCheck(Group before, Group after, List<PathId> released, List<Proxies.EdgeReport> reports) {
+    public HostCheck(Group before, Group after, Collection<PathId> released, List<Proxies.EdgeReport> reports) {
         this.before = before;
         this.after = after;
         this.released = released;
@@ -39,11 +41,11 @@ public final class HostCheck {
     }
 
     /**
-     * Returns the warnings; those of a strict dry run include why the release would be refused.
+     * Returns the warnings, the harmful ones first.
      *
-     * @throws ApiError 422 if it is strict and no dry run, and a host cannot lead to its app
+     * @param movesHosts whether the caller takes hosts from the apps that have them
      */
-    public List<Warning> warnings(ChangeReview review, boolean strict, boolean dryRun) {
+    public List<Warning> warnings(ChangeReview review, boolean movesHosts) {
         List<HostRoute> routes = released.stream()
                 .flatMap(id -> after.runSpec(id).stream())
                 .flatMap(app -> Edges.checked(app).stream())
@@ -62,8 +64,14 @@ public final class HostCheck {
             List<HostRoute> own = had.getOrDefault(route.claim(), List.of()).stream()
                     .filter(old -> old.service().equals(route.service()))
                     .toList();
-            edges.serving(route)
-                    .forEach(edge -> checkAt(edge, route, own, wanted.getOrDefault(route.claim(), List.of()), review));
+            if (edges.serving(route).stream().anyMatch(edge -> edge.reports().isEmpty())) {
+                warnings.add(warning(
+                        WarningCode.EDGE_SILENT,
+                        route,
+                        "no running edge has reported, so " + route.claim() + " may not lead to " + route.app()));
+            }
+            holder(route, own, wanted.getOrDefault(route.claim(), List.of()))
+                    .ifPresent(other -> warnings.add(taken(route, other, review, movesHosts)));
             had.getOrDefault(route.claim(), List.of()).stream()
                     .filter(old -> own.isEmpty() && givesUpTooEarly(old, route))
                     .forEach(old -> warnings.add(warning(
@@ -81,18 +89,8 @@ public final class HostCheck {
                                 || own.stream().anyMatch(old -> old.groups().equals(route.groups())));
             }
         }
-        if (strict && !dryRun && !refusals.isEmpty()) {
-            throw ApiError.unprocessable(String.join(
-                            "; ",
-                            refusals.stream()
-                                    .limit(SHOWN_MAX)
-                                    .map(Warning::message)
-                                    .toList())
-                    + ". Correct its hosts. If this is intended, use 'slipway deploy' without --strict,"
-                    + " or add the label "
-                    + Edges.CHECK.name() + "=false.");
-        }
-        return Stream.concat(refusals.stream().map(why -> strict ? refusing(why) : why), warnings.stream())
+        return warnings.stream()
+                .sorted(Comparator.comparing(warning -> !warning.isHarmful()))
                 .limit(SHOWN_MAX)
                 .toList();
     }
@@ -132,57 +130,76 @@ public final class HostCheck {
                         : "it is for the load balancers of the group " + String.join(", ", route.groups())
                                 + ", but edge serves " + groups;
         boolean runs = edges.all().stream().anyMatch(edge -> !edge.reports().isEmpty());
-        (runs && !established ? refusals : warnings)
-                .add(warning(
-                        groups.isEmpty() && !route.groups().isEmpty()
-                                ? WarningCode.EDGE_MISSING
-                                : WarningCode.HOST_UNSERVED,
-                        route,
-                        "no edge routes " + route.claim() + " to " + route.app() + ": " + why));
+        List<String> known = Stream.concat(
+                        Stream.of("external", "internal"), edges.all().stream().map(EdgeApp::group))
+                .toList();
+        boolean misspelt = route.groups().stream()
+                .anyMatch(group -> !known.contains(group)
+                        && Suggestions.nearest(group, known).isPresent());
+        String text = "no edge routes " + route.claim() + " to " + route.app() + ": " + why;
+        warnings.add(
+                (runs || misspelt) && !established
+                        ? warning(
+                                        WarningCode.HOST_UNSERVED,
+                                        route,
+                                        text + (runs ? "" : ", and its group is usually external or internal")
+                                                + "; correct the group, or for another load balancer add the label "
+                                                + Edges.CHECK.name() + "=false")
+                                .harmfulAt(field(route))
+                        : warning(
+                                groups.isEmpty() && !route.groups().isEmpty()
+                                        ? WarningCode.EDGE_MISSING
+                                        : WarningCode.HOST_UNSERVED,
+                                route,
+                                text));
     }
 
-    /** @param own the routes by which its service has asked for the host so far */
-    private void checkAt(
-            EdgeApp edge, HostRoute route, List<HostRoute> own, List<HostRoute> claimants, ChangeReview review) {
-        if (edge.reports().isEmpty()) {
-            warnings.add(warning(
-                    WarningCode.EDGE_SILENT,
+    /**
+     * The route of another service that gets the host in its place.
+     *
+     * @param own the routes by which its service has asked for the host so far
+     */
+    private Optional<HostRoute> holder(HostRoute route, List<HostRoute> own, List<HostRoute> claimants) {
+        List<EdgeApp> serving = edges.serving(route);
+        if (own.stream().anyMatch(route::meets) && serving.stream().noneMatch(edge -> edge.denies(route))) {
+            return Optional.empty();
+        }
+        return claimants.stream()
+                .filter(other -> !other.service().equals(route.service()))
+                .filter(other -> route.meets(other) || serving.stream().anyMatch(edge -> edge.serves(other)))
+                .min(Comparator.comparing(other -> serving.stream().anyMatch(edge -> edge.denies(other))));
+    }
+
+    private static Warning taken(HostRoute route, HostRoute other, ChangeReview review, boolean moves) {
+        Optional<PathId> changeable = Optional.of(other.app()).filter(app -> mayChange(app, review));
+        String text = route.app() + " does not get " + route.claim() + " while "
+                + changeable.map(PathId::toString).orElse("another app") + " has it";
+        if (moves && changeable.isPresent()) {
+            return warning(
+                    WarningCode.HOST_TAKEN,
                     route,
-                    "no running edge has reported, so " + route.claim() + " may not lead to " + route.app()));
+                    route.claim() + " moves to " + route.app() + " when " + other.app() + " gives it up");
         }
-        if (own.stream().anyMatch(edge::serves) && !edge.denies(route)) {
-            return;
-        }
-        claimants.stream()
-                .filter(other -> edge.serves(other) && !other.service().equals(route.service()))
-                .min(Comparator.comparing(edge::denies))
-                .ifPresent(other -> (edge.reports().isEmpty() || edges.isHandedOver(route, released)
-                                ? warnings
-                                : refusals)
-                        .add(warning(
-                                WarningCode.HOST_TAKEN,
-                                route,
-                                route.app() + " does not get " + route.claim() + " while "
-                                        + named(other.app(), review)
-                                        + " has it; the host moves when that app is removed or gives it up")));
+        String remedy = changeable.isPresent() ? ", or take it over with 'slipway deploy --move-hosts'" : "";
+        return warning(WarningCode.HOST_TAKEN, route, text + "; choose another host" + remedy)
+                .harmfulAt(field(route));
+    }
+
+    private static String field(HostRoute route) {
+        return "/labels/" + AppDefinition.BALANCER_LABELS + route.port() + "_VHOST";
     }
 
     /** The apps of other teams may be hidden from the caller. */
-    private static String named(PathId app, ChangeReview review) {
+    private static boolean mayChange(PathId app, ChangeReview review) {
         try {
             review.checkEnding(Set.of(app));
-            return app.toString();
+            return true;
         } catch (ApiError e) {
-            return "another app";
+            return false;
         }
     }
 
     private static Warning warning(WarningCode code, HostRoute route, String message) {
         return new Warning(code, message, route.app().toString(), route.claim());
-    }
-
-    private static Warning refusing(Warning why) {
-        WarningCode code = why.code() == WarningCode.HOST_TAKEN ? WarningCode.HOST_REFUSED : why.code();
-        return new Warning(code, why.message() + "; the release would be refused", why.app(), why.subject());
     }
 }

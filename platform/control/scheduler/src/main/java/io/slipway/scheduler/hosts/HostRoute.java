@@ -5,6 +5,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.codes.FaultCode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -84,6 +85,11 @@ public record HostRoute(
     /** What only one service can have at a load balancer. */
     String claim() {
         return passesTls ? "tls://" + host : host + path;
+    }
+
+    /** Whether the load balancers of one group are to serve both. */
+    boolean meets(HostRoute other) {
+        return groups.contains("*") || other.groups.contains("*") || !Collections.disjoint(groups, other.groups);
     }
 
     /** Whether a load balancer reports that it sends clients to HTTPS without having a certificate for them. */

@@ -183,7 +183,7 @@ final class AppRoutes {
         Warnings warnings =
                 Warnings.of(requests, List.of(update), scheduler.snapshot().root());
         return scheduler
-                .updateApps(List.of(update), AppMode.CREATE, call.options())
+                .updateApps(List.of(update), AppMode.CREATE, call.options().with(warnings.checks(call)))
                 .thenApply(deployment -> {
                     if (deployment.id() == null) {
                         return warnings.on(Answers.deployment(200, deployment), deployment);
@@ -215,10 +215,12 @@ final class AppRoutes {
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
         List<AppUpdate> updates = requests.apps(call.body(requests), kind);
         Warnings warnings = Warnings.of(requests, updates, scheduler.snapshot().root(), kind);
-        return scheduler.updateApps(updates, mode, call.options()).thenApply(deployment -> {
-            List<PathId> ids = updates.stream().map(AppUpdate::id).toList();
-            return changed(call, warnings, ids, deployment, 200);
-        });
+        return scheduler
+                .updateApps(updates, mode, call.options().with(warnings.checks(call)))
+                .thenApply(deployment -> {
+                    List<PathId> ids = updates.stream().map(AppUpdate::id).toList();
+                    return changed(call, warnings, ids, deployment, 200);
+                });
     }
 
     private CompletableFuture<HttpResponse> update(Call call, PathId app, AppMode mode) {
@@ -228,7 +230,10 @@ final class AppRoutes {
         Warnings warnings =
                 Warnings.of(requests, List.of(update), scheduler.snapshot().root(), kind);
         return scheduler
-                .updateApps(List.of(update), mode, ExpectedVersion.options(call, app))
+                .updateApps(
+                        List.of(update),
+                        mode,
+                        ExpectedVersion.options(call, app).with(warnings.checks(call)))
                 .thenApply(deployment -> {
                     boolean created = deployment.created().contains(app);
                     HttpResponse.Full response = changed(call, warnings, List.of(app), deployment, created ? 201 : 200);

@@ -20,12 +20,14 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** A request to the API, with the parameters in its path. HEAD is treated as GET. */
 record Call(HttpRequest request, PathParameters path) {
@@ -37,6 +39,8 @@ record Call(HttpRequest request, PathParameters path) {
 
     /** The app, pod or group in the path. */
     static final Target ID = Target.parameter("id");
+
+    private static final String REFUSE = "X-Slipway-Refuse";
 
     /** Begins a route that reads the replicated state, as far as the caller sees it. */
     static Route.Builder reading(String name, String template, String what) {
@@ -96,6 +100,18 @@ record Call(HttpRequest request, PathParameters path) {
 
     boolean flag(String name, boolean otherwise) {
         return request.query().flag(name, otherwise);
+    }
+
+    /** Which warnings refuse the request, as its header says. */
+    Checks.Level refuses(Checks.Level otherwise) {
+        return request.headers()
+                .first(REFUSE)
+                .map(text -> Stream.of(Checks.Level.values())
+                        .filter(level -> level.name().equalsIgnoreCase(text))
+                        .findFirst()
+                        .orElseThrow(() -> ApiError.badRequest(
+                                "The header " + REFUSE + " is '" + text + "'; expected nothing, harmful or all.")))
+                .orElse(otherwise);
     }
 
     SchedulerApi.Options options() {

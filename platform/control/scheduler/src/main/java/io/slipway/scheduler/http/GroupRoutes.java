@@ -136,13 +136,15 @@ final class GroupRoutes {
         PathId id = target(path, body, create);
         GroupUpdate update = requests.group(body, id);
         Warnings warnings = Warnings.of(requests, update, scheduler.snapshot().root());
-        return scheduler.updateGroup(update, create, call.options()).thenApply(deployment -> {
-            HttpResponse.Full response = Answers.deployment(create ? 201 : 200, deployment);
-            if (create && deployment.id() != null) {
-                response = Answers.with(response, "Location", id.toString());
-            }
-            return warnings.on(response, deployment);
-        });
+        return scheduler
+                .updateGroup(update, create, call.options().with(warnings.checks(call)))
+                .thenApply(deployment -> {
+                    HttpResponse.Full response = Answers.deployment(create ? 201 : 200, deployment);
+                    if (create && deployment.id() != null) {
+                        response = Answers.with(response, "Location", id.toString());
+                    }
+                    return warnings.on(response, deployment);
+                });
     }
 
     /** With POST, the group is in the path, in the body, or in both; then the body's group must be below the path's. */

@@ -124,12 +124,13 @@ final class PodRoutes {
     }
 
     private CompletableFuture<HttpResponse> create(Call call) {
-        PodSpecs.Parsed parsed = parse(call.body(), null);
-        List<String> warnings = Warnings.of(parsed.pod(), scheduler.snapshot().root());
+        JsonNode body = call.body();
+        PodSpecs.Parsed parsed = parse(body, null);
+        Warnings warnings = Warnings.of(body, parsed, scheduler.snapshot().root());
         return scheduler
-                .updatePod(parsed.pod(), true, call.options())
+                .updatePod(parsed.pod(), true, call.options().with(warnings.checks(call)))
                 .thenApply(deployment -> Answers.with(
-                        changed(parsed, deployment, 201).withWarnings(warnings),
+                        warnings.on(changed(parsed, deployment, 201), deployment),
                         "Location",
                         parsed.pod().id().toString()));
     }
@@ -138,11 +139,12 @@ final class PodRoutes {
         JsonNode body = call.body();
         List<String> kept = call.additions(scheduler).keepInPod(id, body);
         PodSpecs.Parsed parsed = parse(body, id);
-        List<String> warnings = Warnings.of(parsed.pod(), scheduler.snapshot().root());
+        Warnings warnings = Warnings.of(body, parsed, scheduler.snapshot().root());
         return scheduler
-                .updatePod(parsed.pod(), false, ExpectedVersion.options(call, id))
+                .updatePod(
+                        parsed.pod(), false, ExpectedVersion.options(call, id).with(warnings.checks(call)))
                 .thenApply(deployment ->
-                        changed(parsed, deployment, 200).withWarnings(kept).withWarnings(warnings));
+                        warnings.on(changed(parsed, deployment, 200).withWarnings(kept), deployment));
     }
 
     private static PodSpecs.Parsed parse(JsonNode body, @Nullable PathId id) {
@@ -156,14 +158,10 @@ final class PodRoutes {
         if (deployment.id() == null) {
             return Answers.deployment(200, deployment);
         }
-        HttpResponse.Full response = Answers.with(
+        return Answers.with(
                 Answers.json(status, PodJson.write(pod(parsed.pod().id()))),
                 "Marathon-Deployment-Id",
                 String.valueOf(deployment.id()));
-        return response.withWarnings(deployment.remarks())
-                .withWarnings(parsed.unknown().stream()
-                        .map(field -> "the field " + field.path() + " is unknown and was ignored")
-                        .toList());
     }
 
     private CompletableFuture<HttpResponse> allStatus(Call call) {

@@ -12,10 +12,12 @@ import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.DeploymentJson;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.runtime.codes.Warning;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.Steering;
 import io.slipway.scheduler.release.Release;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,10 +41,10 @@ final class ReleaseRoutes {
     private static final Parameter STEP = Parameter.whole("step", "The answer is 409 at another step than this.");
     private static final List<Parameter> CHOICES = List.of(
             Parameter.text("onNewCommit", "With replace or keep, what a new commit alone does to tasks."),
-            Parameter.flag("strict", "Refuse it if a host would not lead to its app, or data would stay behind."),
+            Parameter.flag("moveHosts", "Accept hosts that other apps have; they move when those give them up."),
             Parameter.text(
                     "absent", "The apps that have left its files, with commas. Their data must not stay behind."),
-            Parameter.flag("removes", "These apps are removed afterwards."));
+            Parameter.flag("removes", "These apps are removed afterwards, so their hosts and names count as free."));
 
     static final Routes<ReleaseRoutes> ROUTES = Routes.of(
             Call.reading("listReleases", RESOURCE, "Lists the releases under way and the last ones, newest first.")
@@ -87,8 +89,9 @@ final class ReleaseRoutes {
                     .about(RELEASE)
                     .returns(201, ReleaseView.class)
                     .returns(200, Plan.class)
-                    .by(Call.to((api, call) ->
-                            api.scheduler.retryRelease(id(call), call.options()).thenApply(api::answer))));
+                    .by(Call.to((api, call) -> api.scheduler
+                            .retryRelease(id(call), call.options().with(Checks.of(level(call))))
+                            .thenApply(api::answer))));
 
     private record Listing(List<ReleaseView> releases) {}
 
@@ -114,26 +117,36 @@ final class ReleaseRoutes {
     }
 
     private CompletableFuture<HttpResponse> create(Call call) {
-        return release(call, wanted -> scheduler.release(wanted, ExpectedVersion.options(call, wanted.ids())));
+        return release(
+                call,
+                (wanted, checks) -> scheduler.release(
+                        wanted, ExpectedVersion.options(call, wanted.ids()).with(checks)));
     }
 
     private CompletableFuture<HttpResponse> plan(Call call) {
         return release(
-                call, wanted -> scheduler.planRelease(wanted, call.options().review()));
+                call,
+                (wanted, checks) -> scheduler.planRelease(wanted, call.options().review(), checks));
     }
 
     private CompletableFuture<HttpResponse> release(
-            Call call, Function<ReleaseRequest, CompletableFuture<SchedulerApi.StartedRelease>> start) {
+            Call call, BiFunction<ReleaseRequest, Checks, CompletableFuture<SchedulerApi.StartedRelease>> start) {
         AppRequests requests = new AppRequests(call.additions(scheduler));
         ReleaseRequest wanted =
                 requests.release(call.body(requests), UnsupportedPods::check).with(choices(call));
         Unsupported.check(wanted.jobs().stream().map(ReleaseJob::given).toList());
-        Warnings warnings = Warnings.of(
-                        requests, wanted.apps(), scheduler.snapshot().root())
-                .and(wanted.pods(), scheduler.snapshot().root());
-        return start.apply(wanted)
+        Set<PathId> leaving = call.flag("removes", false) ? wanted.choices().absent() : Set.of();
+        Group root = Checks.without(leaving, scheduler.snapshot().root());
+        Warnings warnings = Warnings.of(requests, wanted.apps(), root).and(wanted.pods(), root);
+        return start.apply(wanted, warnings.checks(level(call), leaving))
                 .thenApply(started ->
                         warnings.on(answer(started, warnings.with(started.deployment())), started.deployment()));
+    }
+
+    /** Only a dry run can ask for less than the default. */
+    private static Checks.Level level(Call call) {
+        Checks.Level asked = call.refuses(Checks.Level.HARMFUL);
+        return asked == Checks.Level.NOTHING && !call.flag("dryRun", false) ? Checks.Level.HARMFUL : asked;
     }
 
     private static ReleaseRequest.Choices choices(Call call) {
@@ -142,8 +155,7 @@ final class ReleaseRoutes {
                 .filter(id -> !id.isEmpty())
                 .map(PathId::absolute)
                 .collect(Collectors.toSet());
-        return new ReleaseRequest.Choices(
-                onNewCommit(call), call.flag("strict", false), absent, call.flag("removes", false));
+        return new ReleaseRequest.Choices(onNewCommit(call), absent, call.flag("moveHosts", false));
     }
 
     private static ReleaseRequest.OnNewCommit onNewCommit(Call call) {

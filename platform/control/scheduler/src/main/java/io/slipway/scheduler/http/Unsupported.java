@@ -7,6 +7,7 @@ import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.DockerParameters;
+import io.slipway.runtime.codes.Warning;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -132,8 +133,8 @@ public final class Unsupported {
     }
 
     /** Warnings for fields that are stored and shown, but have no effect. */
-    static List<String> withoutEffect(List<AppUpdate> apps) {
-        List<String> warnings = new ArrayList<>();
+    static List<Warning> withoutEffect(List<AppUpdate> apps) {
+        List<Warning> warnings = new ArrayList<>();
         for (AppUpdate app : apps) {
             JsonNode fields = app.fields();
             if (!fields.path("container").hasNonNull("docker") && !isNothing(fields.at("/container/linuxInfo"))) {
@@ -141,15 +142,17 @@ public final class Unsupported {
             }
             fields.at("/container/docker/parameters").findValuesAsText("key").stream()
                     .filter(key -> !DockerParameters.KEYS.contains(key))
-                    .forEach(key ->
-                            warnings.add("tasks of " + app.id() + " will fail: " + DockerParameters.unsupported(key)));
+                    .forEach(key -> warnings.add(Warning.ineffective(
+                            app.id(),
+                            "/container/docker/parameters",
+                            "tasks of " + app.id() + " will fail: " + DockerParameters.unsupported(key))));
         }
         return warnings;
     }
 
     /** As {@link #withoutEffect(List)}, for all apps of a group and its subgroups. */
-    static List<String> withoutEffect(GroupUpdate group) {
-        List<String> warnings = new ArrayList<>();
+    static List<Warning> withoutEffect(GroupUpdate group) {
+        List<Warning> warnings = new ArrayList<>();
         if (group.apps() != null) {
             warnings.addAll(withoutEffect(group.apps()));
         }
@@ -159,8 +162,9 @@ public final class Unsupported {
         return warnings;
     }
 
-    private static String withoutEffect(String path, AppUpdate app) {
-        return path + " of " + app.id() + " is stored, but has no effect on a task without an image";
+    private static Warning withoutEffect(String path, AppUpdate app) {
+        return Warning.ineffective(
+                app.id(), path, path + " of " + app.id() + " has no effect on a task without an image");
     }
 
     private static boolean isNothing(JsonNode value) {

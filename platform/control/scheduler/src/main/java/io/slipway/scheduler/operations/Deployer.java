@@ -6,6 +6,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
@@ -17,6 +18,8 @@ import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
 import io.slipway.scheduler.group.Remarks;
+import io.slipway.scheduler.group.TreeIndex;
+import io.slipway.scheduler.hosts.HostCheck;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
@@ -46,9 +49,16 @@ public final class Deployer {
     private final DecisionBuilder builder;
     private final Ids ids;
     private final Instant version;
+    private final Surroundings surroundings;
 
     /** @param builder an empty one */
     public Deployer(DecisionBuilder builder, Ids ids) {
+        this(builder, ids, Surroundings.UNKNOWN);
+    }
+
+    /** For changes that can have new definitions. */
+    public Deployer(DecisionBuilder builder, Ids ids, Surroundings surroundings) {
+        this.surroundings = surroundings;
         this.core = builder.core();
         this.builder = builder;
         this.ids = ids;
@@ -98,7 +108,17 @@ public final class Deployer {
 
     /** Starts a deployment that leads to {@code target}, or plans it for a dry run. */
     Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
-        return deploy(target, options, scope, changes -> RestoredImages.inherited(core, changes));
+        Checks checks = options.checks();
+        if (checks.level() != Checks.Level.NOTHING) {
+            List<PathId> relabelled = scope.named().stream()
+                    .filter(id -> !target.runSpec(id)
+                            .map(RunSpec::labels)
+                            .equals(core.runSpec(id).map(RunSpec::labels)))
+                    .toList();
+            checks = checks.and(new HostCheck(core.root(), target, relabelled, surroundings.edges())
+                    .warnings(options.review(), false));
+        }
+        return deploy(target, options.with(checks), scope, changes -> RestoredImages.inherited(core, changes));
     }
 
     /** @param pins returns the records with the digests of the new versions */
@@ -113,11 +133,7 @@ public final class Deployer {
                 .check(proposal.changes(), scope.wipe(), options.review());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
         Deployment plan = Orphans.ending(plan(proposal, order), scope.orphans(), core);
-        List<Warning> remarks = Stream.concat(
-                        Warning.all(WarningCode.DATA, ofData).stream(),
-                        Remarks.on(scope.named(), proposal.index(), REMARKS_MAX).stream())
-                .limit(REMARKS_MAX)
-                .toList();
+        List<Warning> remarks = checked(ofData, scope.named(), proposal, options.checks());
         if (options.dryRun()) {
             return Decision.reply(
                     new SchedulerApi.Deployment(null, version, plan.describe(), scope.created(), remarks));
@@ -148,6 +164,25 @@ public final class Deployer {
         pins.apply(proposal.changes()).forEach(builder::record);
         builder.publish(new ApiEvent.GroupChangeSuccess(scope.group(), version, builder.now()));
         return builder.decide(view(plan, scope.created(), remarks));
+    }
+
+    /** Returns the warnings about these apps, unless one refuses the change. */
+    private List<Warning> checked(List<String> ofData, Set<PathId> named, Proposal proposal, Checks checks) {
+        Group after = checks.withoutLeaving(proposal.root());
+        TreeIndex index = proposal.index().to(after, GroupChanges.between(proposal.root(), after));
+        List<Warning> found = Stream.of(
+                        Warning.all(WarningCode.DATA, ofData).stream(),
+                        Remarks.on(named, core.root(), index).stream(),
+                        named.stream()
+                                .filter(id -> checks.level() != Checks.Level.NOTHING)
+                                .sorted()
+                                .flatMap(id -> after.runSpec(id).stream())
+                                .flatMap(spec -> Remarks.onSecrets(spec, surroundings.hasSecret())))
+                .flatMap(warnings -> warnings)
+                .filter(warning -> !checks.isExpected(warning))
+                .toList();
+        checks.refuse(found, core, after);
+        return found.stream().limit(REMARKS_MAX).toList();
     }
 
     /** Like {@link #deploy}, for a request that only sets the number of instances of {@code id}. */

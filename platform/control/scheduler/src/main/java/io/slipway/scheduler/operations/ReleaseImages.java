@@ -4,7 +4,10 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.PlannedJob;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -15,9 +18,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the images that the tags of one release mean with those that run. One object serves one decision. */
@@ -131,12 +136,35 @@ final class ReleaseImages {
         return new PlannedJob(app, job.after(), job.before(), job.timeoutSeconds());
     }
 
-    List<String> warnings() {
-        return answers.entrySet().stream()
-                .filter(one -> !one.getValue().isKnown())
-                .map(one -> "cannot tell whether " + one.getKey() + " is a new image: "
-                        + one.getValue().problem())
-                .sorted()
-                .toList();
+    /** One for each tag of an app, pod or job that could not be resolved. */
+    Stream<Warning> warnings(RunSpec spec) {
+        return ImageUse.of(spec).stream()
+                .filter(use -> answers.containsKey(use.image()) && known(use).isEmpty())
+                .map(use -> unresolved(spec, use.image()));
+    }
+
+    private Warning unresolved(RunSpec spec, String image) {
+        boolean isNew = core.runSpec(spec.id())
+                .filter(present -> present.images().contains(image))
+                .isEmpty();
+        // Only a task has a login that it fetches, and a new tag cannot be mistaken for the running image.
+        boolean harmless = spec.instances() == 0 || (isNew && fetchesLogin(spec));
+        String digest = kept.get(image);
+        return new Warning(
+                WarningCode.IMAGE,
+                "the image " + image + " of " + spec.id() + " cannot be resolved: "
+                        + Objects.requireNonNull(answers.get(image)).problem().replaceFirst("\\.$", "")
+                        + (digest == null
+                                ? ". Check its name and its login, or name it by its digest"
+                                : ". To keep the image that runs, write " + image + "@" + digest),
+                spec.id().toString(),
+                image,
+                harmless ? "" : spec instanceof AppDefinition ? "/container/docker/image" : "/containers");
+    }
+
+    private static boolean fetchesLogin(RunSpec spec) {
+        return TaskTemplate.of(spec).containers().stream()
+                .flatMap(container -> container.program().fetch().stream())
+                .anyMatch(file -> file.uri().contains("docker"));
     }
 }

@@ -1,6 +1,5 @@
 package io.slipway.scheduler.operations;
 
-import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.Group;
@@ -13,10 +12,10 @@ import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.codes.Warning;
-import io.slipway.runtime.codes.WarningCode;
 import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.group.Remarks;
 import io.slipway.scheduler.hosts.HostCheck;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the request for a release, and starts it or plans it for a dry run. One object serves one decision. */
@@ -42,13 +42,16 @@ public final class ReleaseStart {
     private final Deployer deployer;
     private final Options options;
     private final @Nullable JobRunner runner;
+    private final Surroundings surroundings;
 
     /** @param builder an empty one */
-    public ReleaseStart(DecisionBuilder builder, Ids ids, Options options, @Nullable JobRunner runner) {
+    public ReleaseStart(
+            DecisionBuilder builder, Ids ids, Options options, @Nullable JobRunner runner, Surroundings surroundings) {
         this.core = builder.core();
         this.builder = builder;
         this.ids = ids;
-        this.deployer = new Deployer(builder, ids);
+        this.deployer = new Deployer(builder, ids, surroundings);
+        this.surroundings = surroundings;
         this.options = options;
         this.runner = runner;
     }
@@ -76,8 +79,7 @@ public final class ReleaseStart {
      *
      * @param tags the answers to the {@link #questions}, by image
      */
-    public Decision<Entry, Effect, StartedRelease> begin(
-            ReleaseRequest request, Map<String, TagResolver.Answer> tags, Proxies proxies) {
+    public Decision<Entry, Effect, StartedRelease> begin(ReleaseRequest request, Map<String, TagResolver.Answer> tags) {
         Optional<Decision<Entry, Effect, SchedulerApi.Deployment>> answered = deployer.answered(options);
         if (answered.isPresent()) {
             return Decision.reply(repeated(answered.get().reply()));
@@ -97,14 +99,12 @@ public final class ReleaseStart {
         ReleasePolicy policy = checked(request, proposal, apps);
         List<PlannedJob> jobs = jobs(request, root, apps);
         check(jobs, options);
-        List<Warning> warnings = new ArrayList<>(Warning.all(WarningCode.IMAGE, target.warnings()));
-        warnings.addAll(new HostCheck(core.root(), proposal.root(), request.ids(), proxies.edges())
-                .warnings(options.review(), request.choices().strict(), options.dryRun()));
-        warnings.addAll(Warning.all(
-                WarningCode.DATA,
-                new DataChecks(core, builder.data().users(), proposal.root()).checkAbsent(changes, request.choices())));
+        new DataChecks(core, builder.data().users(), proposal.root())
+                .checkAbsent(changes, request.choices().absent());
+        List<Warning> warnings = warnings(request, target, proposal, jobs);
+        Options checked = options.with(options.checks().and(warnings));
         SchedulerApi.Deployment deployment = StagedRequests.warned(
-                operations.release(request, target, options).reply(), policy, changes);
+                operations.release(request, target, checked).reply(), policy, changes);
         String deploymentId = deployment.id();
         if (deploymentId == null) {
             return Decision.reply(new StartedRelease(null, deployment, target.changes(proposal.root()), warnings));
@@ -119,6 +119,22 @@ public final class ReleaseStart {
         builder.publish(new ApiEvent.ReleaseChanged(
                 id, ReleaseStatus.State.DEPLOYING.text(), false, apps, null, builder.now()));
         return builder.decide(new StartedRelease(id, deployment, target.changes(proposal.root()), warnings));
+    }
+
+    /** Those about its images and hosts, and the secrets of its jobs. */
+    private List<Warning> warnings(
+            ReleaseRequest request, ReleaseTarget target, Proposal proposal, List<PlannedJob> jobs) {
+        Group after = options.checks().withoutLeaving(proposal.root());
+        return Stream.of(
+                        target.warnings().stream(),
+                        new HostCheck(core.root(), after, request.ids(), surroundings.edges())
+                                .warnings(options.review(), request.choices().movesHosts()).stream(),
+                        jobs.stream()
+                                .flatMap(job -> Remarks.onSecrets(job.app(), surroundings.hasSecret()))
+                                .map(warning -> warning.harmfulAt("/jobs")))
+                .flatMap(warnings -> warnings)
+                .filter(warning -> !options.checks().isExpected(warning))
+                .toList();
     }
 
     private ReleasePolicy checked(ReleaseRequest request, Proposal proposal, List<PathId> apps) {

@@ -9,6 +9,8 @@ import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.template.ContainerTemplate;
 import io.slipway.marathonapi.template.TaskTemplate;
+import io.slipway.runtime.codes.Warning;
+import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.app.Versions;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.PlannedJob;
@@ -46,7 +48,7 @@ final class ReleaseTarget {
     private final List<PlannedJob> jobs;
     private final Map<PathId, List<String>> reasons = new HashMap<>();
     private final List<Entry> pins = new ArrayList<>();
-    private final List<String> warnings;
+    private final List<Warning> warnings = new ArrayList<>();
     private Group tree;
 
     /** @param requested the tree with the definitions of the request */
@@ -63,7 +65,12 @@ final class ReleaseTarget {
         this.tree = requested;
         this.jobs = jobs;
         this.images = new ReleaseImages(core, answers, specs(request, requested));
-        this.warnings = new ArrayList<>(images.warnings());
+        unresolved(core, request, requested).stream().flatMap(images::warnings).forEach(warnings::add);
+        jobs.stream()
+                .flatMap(job -> images.warnings(job.app()))
+                .filter(ofJob ->
+                        warnings.stream().noneMatch(one -> one.subject().equals(ofJob.subject())))
+                .forEach(warning -> warnings.add(warning.harmfulAt("/jobs")));
         List<ReleaseChange> written = changes(deployer.proposal(requested).root());
         written.forEach(this::compareImages);
         written.forEach(this::checkRestoredArtifact);
@@ -105,6 +112,11 @@ final class ReleaseTarget {
         return reasons.computeIfAbsent(id, any -> new ArrayList<>());
     }
 
+    /** @param harmfulField empty for a harmless warning */
+    private void warn(RunSpec spec, String harmfulField, String text) {
+        warnings.add(new Warning(WarningCode.IMAGE, spec.id() + text, spec.id().toString(), "", harmfulField));
+    }
+
     private boolean restarts(ReleaseChange change) {
         return change.restarts() || !reasons(change.after().id()).isEmpty();
     }
@@ -126,13 +138,16 @@ final class ReleaseTarget {
                         .sorted()
                         .toList();
         if (!change.restarts() && staysOutOfSteps(given)) {
-            moved.forEach(text -> warnings.add(
-                    given.id() + " cannot run in two versions, so only a rolling release makes this change: " + text));
+            moved.forEach(text -> warn(
+                    given, "", " cannot run in two versions, so only a rolling release makes this change: " + text));
         } else {
             reasons(given.id()).addAll(moved);
             if (!change.restarts() && !moved.isEmpty() && restored.isEmpty() && hasData(given)) {
-                warnings.add(given.id() + " has data, and is stopped and started only because a tag has moved: "
-                        + String.join(", ", moved) + "; an image with @sha256:... only changes with the file");
+                warn(
+                        given,
+                        "",
+                        " has data, and is stopped and started only because a tag has moved: "
+                                + String.join(", ", moved) + "; an image with @sha256:... only changes with the file");
             }
         }
         if (restored.isEmpty()
@@ -140,8 +155,11 @@ final class ReleaseTarget {
                 && !images.noted(given)
                         .entrySet()
                         .containsAll(ReleaseLabels.digests(given).entrySet())) {
-            warnings.add(given.id() + " does not get the image of that version back,"
-                    + " because no registry has it; build or tag it again");
+            warn(
+                    given,
+                    "/",
+                    " does not get the image of that version back,"
+                            + " because no registry has it; build or tag it again");
         }
     }
 
@@ -186,8 +204,8 @@ final class ReleaseTarget {
                         ? mayRunOtherCode(after)
                         : Optional.empty();
         if (staged && request.ids().size() > 1 && stopsFirst(after)) {
-            unknown.ifPresent(why -> warnings.add(
-                    after.id() + " cannot run in two versions, so only a rolling release replaces its tasks: " + why));
+            unknown.ifPresent(why -> warn(
+                    after, "", " cannot run in two versions, so only a rolling release replaces its tasks: " + why));
             return;
         } else if (isComposed(after) || (staged && request.ids().size() > 1 && anyRestarts)) {
             unknown.ifPresent(reasons(after.id())::add);
@@ -250,8 +268,11 @@ final class ReleaseTarget {
                 && !Objects.equals(
                         before.labels().get(ReleaseLabels.ARTIFACT),
                         after.labels().get(ReleaseLabels.ARTIFACT))) {
-            warnings.add(after.id() + " may not get the artifact of that version back, because both versions fetch it"
-                    + " from the same address; publish it there again, and deploy it with --artifact");
+            warn(
+                    after,
+                    "/",
+                    " may not get the artifact of that version back, because both versions fetch it"
+                            + " from the same address; publish it there again, and deploy it with --artifact");
         }
     }
 
@@ -294,7 +315,7 @@ final class ReleaseTarget {
         return planned.stream().map(images::pinned).toList();
     }
 
-    List<String> warnings() {
+    List<Warning> warnings() {
         return warnings;
     }
 

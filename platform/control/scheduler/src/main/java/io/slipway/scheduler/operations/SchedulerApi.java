@@ -113,7 +113,7 @@ public interface SchedulerApi {
     CompletableFuture<StartedRelease> release(ReleaseRequest request, Options options);
 
     /** A dry run of a release for callers who may not use secrets: no registry is asked for tags. */
-    CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review);
+    CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review, Checks checks);
 
     /**
      * Aborts an active release.
@@ -181,7 +181,17 @@ public interface SchedulerApi {
      * @param request the request with its idempotency key; if it is repeated, it gets the first answer again
      * @param review can refuse the resulting apps and groups
      */
-    record Options(boolean force, boolean dryRun, Answered.@Nullable Request request, ChangeReview review) {
+    record Options(
+            boolean force, boolean dryRun, Answered.@Nullable Request request, ChangeReview review, Checks checks) {
+        /** Options of a request that no warning refuses. */
+        public Options(boolean force, boolean dryRun, Answered.@Nullable Request request, ChangeReview review) {
+            this(force, dryRun, request, review, Checks.LENIENT);
+        }
+
+        public Options with(Checks others) {
+            return new Options(force, dryRun, request, review, others);
+        }
+
         /** Options of a request without an idempotency key. */
         public Options(boolean force, boolean dryRun) {
             this(force, dryRun, null);

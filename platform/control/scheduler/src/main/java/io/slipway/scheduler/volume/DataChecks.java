@@ -5,7 +5,6 @@ import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.placement.VolumeGuests;
@@ -63,20 +62,17 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
     }
 
     /** The same for a release, which removes no app itself: those that have left its files count as removed. */
-    public List<String> checkAbsent(GroupChanges changes, ReleaseRequest.Choices choices) {
-        List<RunSpec> absent = choices.absent().stream()
+    public void checkAbsent(GroupChanges changes, Set<PathId> ids) {
+        List<RunSpec> absent = ids.stream()
                 .sorted()
                 .flatMap(id -> after.runSpec(id).stream())
+                .filter(DataChecks::hasData)
                 .toList();
-        List<String> found = (absent.isEmpty() ? List.<RunSpec>of() : withData(changes))
-                .stream()
-                        .flatMap(app ->
-                                volumes()
-                                        .beside(core.runSpec(app.id()), app, absent, used(changes, choices.absent()))
-                                        .stream())
-                        .toList();
-        found.stream().filter(any -> choices.strict() || choices.removes()).forEach(DataChecks::refuse);
-        return found;
+        for (RunSpec app : absent.isEmpty() ? List.<RunSpec>of() : withData(changes)) {
+            volumes()
+                    .beside(core.runSpec(app.id()), app, absent, used(changes, ids))
+                    .ifPresent(DataChecks::refuse);
+        }
     }
 
     private static List<RunSpec> withData(GroupChanges changes) {

@@ -11,6 +11,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.runtime.codes.Warning;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -112,9 +113,9 @@ class ServiceNameOwnersTest {
                                 + "[{'id':'shop','labels':L}]}]}"))
                 .containsExactly(
                         "the service name 'shop' of /a/shop still belongs to /prod/shop, which had it first:"
-                                + " /service/shop/ routes to that app",
+                                + " /service/shop/ routes to that app; choose another",
                         "the service name 'shop' of /dev/shop still belongs to /prod/shop, which had it first:"
-                                + " /service/shop/ routes to that app");
+                                + " /service/shop/ routes to that app; choose another");
         assertThat(warnings(tree(), "{'apps':[{'id':'/b','labels':L},{'id':'/a','labels':L}]}"))
                 .as("two new apps in one request")
                 .singleElement()
@@ -128,6 +129,6 @@ class ServiceNameOwnersTest {
                 group.replace("L", json.writeValueAsString(labels("shop"))).replace('\'', '"');
         JsonNode body = json.readTree(text);
         GroupUpdate update = new AppRequests().group(body, PathId.ROOT);
-        return ServiceNameOwners.warnings(root, update);
+        return Warning.messages(ServiceNameOwners.warnings(root, update));
     }
 }

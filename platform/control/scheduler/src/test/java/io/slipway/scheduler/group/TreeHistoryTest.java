@@ -51,8 +51,8 @@ class TreeHistoryTest {
                 assertThat(history.index().ports().apps(port))
                         .isEqualTo(whole.ports().apps(port));
             }
-            assertThat(Remarks.on(next.allApps().keySet(), history.index(), 1_000))
-                    .isEqualTo(Remarks.on(next.allApps().keySet(), whole, 1_000));
+            assertThat(Remarks.on(next.allApps().keySet(), next, history.index()))
+                    .isEqualTo(Remarks.on(next.allApps().keySet(), next, whole));
         }
         same(restored(), history);
     }

@@ -25,6 +25,7 @@ import io.slipway.marathonapi.VersionInfo;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.scheduler.group.Remarks;
 import io.slipway.scheduler.group.TreeIndex;
+import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.Steering;
 import io.slipway.scheduler.release.Release;
@@ -203,7 +204,7 @@ final class FakeScheduler implements SchedulerApi {
     }
 
     @Override
-    public CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review) {
+    public CompletableFuture<StartedRelease> planRelease(ReleaseRequest request, ChangeReview review, Checks checks) {
         return release(request, new Options(true, true, null, review));
     }
 
@@ -293,7 +294,7 @@ final class FakeScheduler implements SchedulerApi {
         }
         root = changed;
         history.add(0, changed.withVersion(now));
-        List<Warning> remarks = Remarks.on(Set.of(app), TreeIndex.of(changed), 20);
+        List<Warning> remarks = Remarks.on(Set.of(app), changed, TreeIndex.of(changed));
         Deployment deployment = new Deployment("deployment-" + ++counter, now, steps, created, remarks);
         now = now.plusSeconds(1);
         return deployment;

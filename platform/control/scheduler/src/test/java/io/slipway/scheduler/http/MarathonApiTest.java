@@ -188,7 +188,7 @@ class MarathonApiTest extends MarathonApiCalls {
         assertThat(all(response, "X-Slipway-Warning"))
                 .containsExactly(
                         "unknown field /instanses is ignored; did you mean 'instances'?",
-                        "/a depends on /nowhere, which does not exist; the dependency is ignored",
+                        "/a depends on /nowhere, which does not exist; deploy that first, or correct the id",
                         "service port 10001 of /a is also used by /other");
     }
 
@@ -245,7 +245,7 @@ class MarathonApiTest extends MarathonApiCalls {
         assertThat(all(response, "X-Slipway-Warning"))
                 .containsExactly(
                         "/tty is given twice in line 1; the last one counts",
-                        "/container/linuxInfo of /a is stored, but has no effect on a task without an image");
+                        "/container/linuxInfo of /a has no effect on a task without an image");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.slipway.client.SlipwayClient;
 import io.slipway.client.Team;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
+import io.slipway.definitions.file.References;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
@@ -58,6 +59,7 @@ public final class Cluster {
     private final Map<String, Json> notes = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean awaitsRights;
+    private boolean awaitsImages;
 
     /**
      * Reads nothing yet.
@@ -142,6 +144,11 @@ public final class Cluster {
         awaitsRights = pending;
     }
 
+    /** Says whether a secret, a team or a package of the folder is still to be applied, which a pull may need. */
+    public void awaitImages(boolean pending) {
+        awaitsImages = pending;
+    }
+
     boolean awaitsRights() {
         return awaitsRights;
     }
@@ -200,19 +207,34 @@ public final class Cluster {
         return all;
     }
 
-    /** Throws unless a secret that an object names exists, or will. Packages make those below their paths. */
+    /** Throws unless a secret that an object names exists, or will. */
     void requireSecret(Declared object, String written) {
         String path = written.replaceFirst("^/", "");
-        boolean expected = path.isEmpty()
-                || declares(ObjectType.SECRET.key(path))
-                || secrets().containsKey(path)
+        if (!path.isEmpty() && !secrets().containsKey(path) && !brings(path)) {
+            throw object.wrong("there is no secret '" + path + "'; add it to 'secrets', or create it");
+        }
+    }
+
+    /**
+     * What these apps name and the masters cannot find yet: the folder's own secrets, and all images while a registry or
+     * a login for one may still be missing.
+     */
+    List<String> provided(List<Json> apps) {
+        return apps.stream()
+                .flatMap(app -> Stream.concat(
+                        References.secrets(app).filter(path -> !secrets().containsKey(path) && brings(path)),
+                        References.images(app).filter(any -> awaitsImages)))
+                .distinct()
+                .toList();
+    }
+
+    /** Packages and Compose projects make the secrets below their paths. */
+    private boolean brings(String path) {
+        return declares(ObjectType.SECRET.key(path))
                 || Stream.concat(source.of(ObjectType.PACKAGE), source.of(ObjectType.COMPOSE))
                         .anyMatch(one -> Source.isWithin("/" + path, one.id()))
                 || source.of(ObjectType.USER)
                         .anyMatch(user -> UserKind.secret(user).equals(path));
-        if (!expected) {
-            throw object.wrong("there is no secret '" + path + "'; add it to 'secrets', or create it");
-        }
     }
 
     /** The value of a secret; empty for an empty path. */

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -155,8 +157,10 @@ final class ComposeKind extends ObjectKind {
         List<String> restarts = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         ReleasePolicy policy = cluster.releaser.use(Json.MISSING);
+        Set<String> provided = new TreeSet<>(translations.apply(object).pending());
+        provided.addAll(cluster.provided(List.copyOf(apps.values())));
         for (ReleasePlan.AppChange change : cluster.releaser
-                .preview(cluster.releaser.withBuild(List.copyOf(apps.values())), policy, cluster.apps())
+                .preview(cluster.releaser.withBuild(List.copyOf(apps.values())), policy, cluster.apps(), provided)
                 .changes()) {
             Step one = WorkloadKind.step(cluster, object, Objects.requireNonNull(apps.get(change.id())), change);
             before.put(PartKind.name(change.id()), Json.object(one.before().fields()));

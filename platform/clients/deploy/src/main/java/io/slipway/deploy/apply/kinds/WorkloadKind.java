@@ -6,13 +6,12 @@ import io.slipway.client.ReleasePlan;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
-import io.slipway.definitions.translation.Member;
+import io.slipway.definitions.file.References;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.SourceFile;
 import io.slipway.deploy.release.Releaser;
 import io.slipway.marathonapi.ReleaseLabels;
-import io.slipway.runtime.codes.WarningCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -117,12 +115,7 @@ final class WorkloadKind extends ObjectKind {
 
     private void check(Declared object, List<String> errors) {
         try {
-            object.json()
-                    .get("secrets")
-                    .fields()
-                    .values()
-                    .forEach(one ->
-                            cluster.requireSecret(object, one.get("source").text("")));
+            References.secrets(object.json()).forEach(path -> cluster.requireSecret(object, path));
             new Succession(cluster).refuseSecondWriter(object);
 
         } catch (DeployException e) {
@@ -139,7 +132,7 @@ final class WorkloadKind extends ObjectKind {
     private boolean compare(List<Declared> batch, List<Step> steps, List<String> errors) {
         try {
             ReleasePlan plan = cluster.releaser.preview(
-                    compared(batch), cluster.releaser.terms().completed(PLAIN), cluster.apps());
+                    compared(batch), cluster.releaser.terms().completed(PLAIN), cluster.apps(), provided(batch));
 
             Map<String, ReleasePlan.AppChange> changes = new HashMap<>();
             plan.changes().forEach(change -> changes.put(change.id(), change));
@@ -147,7 +140,8 @@ final class WorkloadKind extends ObjectKind {
             plan.codedWarnings().stream()
                     .filter(one -> plan.warnings().contains(one.message())
                             && !cluster.source.resolves(one)) // the client reports the others
-                    .forEach(one -> report(one, steps, errors));
+                    .filter(one -> cluster.isDryRun()) // else the release itself prints them
+                    .forEach(one -> cluster.warn(one.message()));
             return true;
         } catch (ClientException e) {
             if (e.status() / 100 != 4 || e.status() == 401) {
@@ -184,21 +178,10 @@ final class WorkloadKind extends ObjectKind {
         return all;
     }
 
-    /** Outside a dry run, the release itself prints its warnings. */
-    private void report(ReleasePlan.CodedWarning warning, List<Step> steps, List<String> errors) {
-        Optional<Step> refused = steps.stream()
-                .filter(step ->
-                        warning.is(WarningCode.HOST_REFUSED) && step.action().changes())
-                .filter(step -> warning.app().equals(step.object().id()))
-                .findFirst();
-        if (refused.isPresent()) {
-            errors.add(refused.get()
-                    .object()
-                    .placed(warning.message()
-                            + ". Choose another host, or add --prune if that app has left the files"));
-        } else if (cluster.isDryRun()) {
-            cluster.warn(warning.message());
-        }
+    private List<String> provided(List<Declared> objects) {
+        return cluster.provided(objects.stream()
+                .flatMap(one -> Stream.concat(Stream.of(one.json()), one.json().get(JOBS).items().stream()))
+                .toList());
     }
 
     /** What a team or a policy of the same folder may permit is checked again when those are applied. */
@@ -269,7 +252,7 @@ final class WorkloadKind extends ObjectKind {
         try {
             ReleasePolicy policy = policy(file);
             if (!isPlain(policy)) {
-                cluster.releaser.preview(members(file), policy, cluster.apps());
+                cluster.releaser.preview(members(file), policy, cluster.apps(), provided(file));
             }
         } catch (ClientException e) {
             refused(file, e, new ArrayList<>(), errors);
@@ -336,9 +319,7 @@ final class WorkloadKind extends ObjectKind {
 
     @Override
     public List<String> after(Declared object) {
-        return object.json().get("dependencies").texts().stream()
-                .map(id -> Member.resolved(object.id() + "/..", id))
-                .toList();
+        return References.dependencies(object.json()).toList();
     }
 
     @Override

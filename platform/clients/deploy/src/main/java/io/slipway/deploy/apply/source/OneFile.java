@@ -13,6 +13,7 @@ import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.deploy.release.Releaser;
+import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
@@ -134,7 +135,7 @@ final class OneFile {
                 new SourceText(
                         text.name(),
                         Template.fill(text.text(), keeping(missing)).text()),
-                repeat -> errors.add(text.name() + ": " + repeat.inWords())));
+                repeat -> errors.add(text.name() + ": " + repeat.asError())));
     }
 
     /** The values, with which these variables stay as they are written. */
@@ -266,14 +267,12 @@ final class OneFile {
             List<Json> jobs = Releaser.jobs(translated.json());
             for (Json member : Releaser.members(translated.json())) {
                 Json json = member.with("releaseJobs", jobs.isEmpty() ? Json.MISSING : Json.array(jobs));
-                add(
-                        new Declared(
-                                new App(member).isPod() ? ObjectType.POD : ObjectType.APP,
-                                member.get("id").text(""),
-                                json,
-                                file,
-                                "/id"),
-                        id);
+                objects.add(new Declared(
+                        new App(member).isPod() ? ObjectType.POD : ObjectType.APP,
+                        member.get("id").text(""),
+                        json,
+                        file,
+                        "/id"));
             }
         } catch (DeployException e) {
             errors.add(path + ": " + e.getMessage());
@@ -300,13 +299,7 @@ final class OneFile {
 
     /** An empty variable at the end of an id must not turn it into that of its group. */
     private void add(Declared one, String writtenId) {
-        if (hasEmptyPart(writtenId)) {
-            errors.add(one.placed("'" + writtenId + "' has an empty part; is a variable empty?"));
-        }
+        PathId.emptyPart(writtenId).ifPresent(why -> errors.add(one.placed(why)));
         objects.add(one);
-    }
-
-    static boolean hasEmptyPart(String id) {
-        return !id.equals("/") && (id.isEmpty() || id.endsWith("/") || id.contains("//"));
     }
 }

@@ -2,10 +2,15 @@ package io.slipway.deploy.apply.source;
 
 import io.slipway.client.ReleasePlan;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.file.References;
 import io.slipway.definitions.translation.Member;
 import io.slipway.runtime.codes.WarningCode;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,10 +38,21 @@ public record Source(Json head, List<Declared> objects, Map<String, String> vari
     /** Whether a warning of the cluster is about the lack of something that the folder brings. */
     public boolean resolves(ReleasePlan.CodedWarning warning) {
         return warning.is(WarningCode.EDGE_MISSING)
-                ? of(ObjectType.PACKAGE)
-                        .anyMatch(one -> one.json().get("package").text("").equals("edge"))
-                : warning.is(WarningCode.DEPENDENCY_MISSING)
-                        && objects.stream().anyMatch(one -> isWithin(one.id(), warning.subject()));
+                && of(ObjectType.PACKAGE)
+                        .anyMatch(one -> one.json().get("package").text("").equals("edge"));
+    }
+
+    /** Finds those dependencies of an app or pod that the folder brings. */
+    public Function<Json, Stream<String>> dependencies() {
+        NavigableSet<String> ids = objects.stream()
+                .filter(one -> one.is(ObjectType.APP, ObjectType.POD, ObjectType.PACKAGE, ObjectType.COMPOSE))
+                .map(one -> one.id() + "/")
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<Declared> withParts =
+                Stream.concat(of(ObjectType.PACKAGE), of(ObjectType.COMPOSE)).toList();
+        return app -> References.dependencies(app)
+                .filter(id -> !ids.subSet(id + "/", id + "0").isEmpty()
+                        || withParts.stream().anyMatch(one -> isWithin(id, one.id())));
     }
 
     /** Those of one type. */
