@@ -130,6 +130,6 @@ class RouteAnswersTest extends TlsCluster {
                 warned.add(one.request().path());
             }
         }
-        assertThat(warned).contains("/system/v1/backups/schedule", "/slipway/v1/capacity/fit");
+        assertThat(warned).contains("/net/v1/traffic/balancer", "/slipway/v1/capacity/fit");
     }
 }

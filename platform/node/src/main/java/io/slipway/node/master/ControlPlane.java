@@ -9,7 +9,7 @@ import io.slipway.events.EventFile;
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.frontdoor.FrontDoor;
 import io.slipway.frontdoor.PagePorts;
-import io.slipway.frontdoor.UnknownFieldWarnings;
+import io.slipway.frontdoor.UnknownFields;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -161,7 +161,7 @@ public final class ControlPlane {
         }
         restoration = restored.map(pending -> new Restoration(base, shared, pending, AgentRoutes.when(agents)));
         local = writes.inFrontOf(
-                shared.enforcement().inFrontOf(new UnknownFieldWarnings(Components.PATHS, running.router())));
+                shared.enforcement().inFrontOf(new UnknownFields(Components.PATHS, running.router())));
     }
 
     /**

@@ -2,7 +2,9 @@ package io.slipway.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.frontdoor.UnknownFieldWarnings;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.slipway.frontdoor.UnknownFields;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -11,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class UnknownFieldWarningsTest {
+class UnknownFieldsTest {
     private static HttpResponse send(HttpRequest request) {
-        return new UnknownFieldWarnings(
+        return new UnknownFields(
                         Components.PATHS, any -> CompletableFuture.completedStage(HttpResponse.empty(200)))
                 .handle(request)
                 .toCompletableFuture()
@@ -24,16 +26,22 @@ class UnknownFieldWarningsTest {
         return send(request).headers().all("X-Slipway-Warning");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PATCH | /system/v1/backups/schedule                          | {"keep_days":90} | keepDays
+            POST  | /slipway/v1/releases/r/abort?force=true&rolback=false | ''               | rollback
+            """)
+    void ownRoutesRefuseAndSuggestWhatWasMeant(String method, String path, String body, String meant) {
+        HttpResponse.Full response = (HttpResponse.Full) send(HttpRequest.json(method, path, body));
+
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.text()).contains("did you mean '" + meant + "'?");
+    }
+
     @Test
-    void suggestsWhatWasMeant() {
-        assertThat(warnings(HttpRequest.json("PATCH", "/system/v1/backups/schedule", "{\"keep_days\":90}")))
-                .singleElement()
-                .asString()
-                .endsWith("did you mean 'keepDays'?");
-        assertThat(warnings(HttpRequest.json("POST", "/slipway/v1/releases/r/abort?force=true&rolback=false", "")))
-                .singleElement()
-                .asString()
-                .endsWith("did you mean 'rollback'?");
+    void theRoutesOfOtherSystemsOnlyWarn() {
+        assertThat(warnings(HttpRequest.json("PUT", "/v2/apps/a?forse=true", "{}")))
+                .containsExactly("the parameter 'forse' is unknown and was ignored; did you mean 'force'?");
     }
 
     @Test
