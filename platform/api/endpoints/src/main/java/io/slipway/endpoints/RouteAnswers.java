@@ -21,7 +21,8 @@ public final class RouteAnswers {
     /** Fewer requests decide nothing. */
     public static final int FEW = 5;
 
-    private static final int REJECTED_PER_FAILURE = 5;
+    /** With more answers from 400 to 499 for each failure, the failures are not the rule. */
+    public static final int REJECTED_PER_FAILURE = 5;
 
     private final LongSupplier nanos;
     private final Map<String, Map<String, History>> byApp = new HashMap<>();

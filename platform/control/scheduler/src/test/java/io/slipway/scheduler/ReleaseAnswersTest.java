@@ -3,11 +3,16 @@ package io.slipway.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.endpoints.Answers;
+import io.slipway.endpoints.Counts;
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.RouteAnswers;
+import io.slipway.endpoints.TaskTraffic;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +79,11 @@ class ReleaseAnswersTest {
         g          | s                                        | LIVE
         g          | -                                        | LIVE
         -          | 4                                        | LIVE
-        5          | 5                                        | LIVE
+        5          | 5                                        | ROLLED_BACK
+        5555555ggg | 5                                        | ROLLED_BACK
+        5          | 5555555555555555555g                     | ROLLED_BACK
+        5          | 55g                                      | LIVE
+        5          | g                                        | LIVE
         4          | 4                                        | LIVE
         """)
     void comparesTheAnswersBeforeAndAfter(String before, String after, State end) {
@@ -93,12 +102,56 @@ class ReleaseAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"g,5,ROLLED_BACK", "g,g,LIVE", "5,5,LIVE"})
+    @CsvSource({"g,5,ROLLED_BACK", "g,g,LIVE", "5g,5g,LIVE"})
     void soItDoesIfTheRouteGetsAnotherHost(String before, String after, State end) {
         hostAfter = "a.test";
         assertThat(release(APP, "", APP.replace("shop.test", "a.test,shop.test"), before, after)
                         .state())
                 .isEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5,FAILED", "5g,LIVE"})
+    void aNewAppFailsOnlyIfNearlyAllRequestsDo(String after, State end) {
+        startClients();
+        answers = after;
+        releases.start("", APP);
+        assertThat(releases.end().state()).isEqualTo(end);
+    }
+
+    /** Edge counts five requests a second for each task, which fail if it has this command. */
+    private void countByTask(String failing) {
+        cluster.time.newLoop("tasks").every(Duration.ofSeconds(1), () -> {
+            Map<String, TaskTraffic> report = new HashMap<>();
+            releases.tasks()
+                    .forEach(task -> report.put(
+                            task.info.taskId().value(),
+                            new TaskTraffic(
+                                    100,
+                                    0,
+                                    new Counts(
+                                            5L * second,
+                                            task.info.command().value().equals(failing) ? 5L * second : 0,
+                                            0))));
+            cluster.scheduler().proxies().report("edge", "lb", ProxyKind.EDGE, report);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"two,ROLLED_BACK", "one,LIVE", "none,LIVE"})
+    void theLastOldInstanceStaysUntilTheNewOnesHaveAnsweredWell(String failing, State end) {
+        String app = APP.replace("'cmd'", "'instances':3,'cmd'");
+        startClients();
+        answers = "g";
+        releases.live(app);
+        countByTask(failing);
+        cluster.advance(Duration.ofMinutes(1));
+        var old = releases.tasks();
+
+        releases.start("", app.replace("one", "two"));
+
+        assertThat(releases.end().state()).as("%s", releases.status()).isEqualTo(end);
+        assertThat(releases.tasks()).hasSize(3).filteredOn(old::contains).hasSize(end == State.LIVE ? 0 : 1);
     }
 
     @Test

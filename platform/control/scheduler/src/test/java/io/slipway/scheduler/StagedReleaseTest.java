@@ -247,6 +247,60 @@ class StagedReleaseTest {
     }
 
     @Test
+    void aPromotionThatIsSentTwiceApprovesOneStep() {
+        begin("'strategy':'canary','steps':[{'weight':10,'approval':true},{'weight':50,'approval':true}]");
+        reach(Phase.HOLDING);
+        steer(Steering.PROMOTE);
+        reach(Phase.STARTING);
+        assertThat(reach(Phase.HOLDING).weight()).isEqualTo(50);
+
+        assertThatThrownBy(() -> steer(Steering.PROMOTE)).hasMessageContaining("Name the step to approve: step=2");
+        cluster.await(cluster.api().steerRelease(last().id(), Steering.PROMOTE, OptionalInt.of(2), PLAIN));
+        assertEnds(State.LIVE, "new", 4);
+    }
+
+    @Test
+    void aStopHoldsAStepThatWouldEndByTime() {
+        begin(CANARY + ",'checks':[]");
+        reach(Phase.MEASURING);
+        cluster.put("/web", "{'instances':0}");
+        cluster.advance(Duration.ofMinutes(2));
+        cluster.put("/web", "{'instances':4}");
+        cluster.advance(Duration.ofMinutes(2));
+
+        assertThat(reach(Phase.HOLDING).note()).contains("the app was stopped");
+        assertThat(proxy.share("new")).isCloseTo(10, within(0.5));
+    }
+
+    @Test
+    void aRestartReplacesEachInstanceByItsOwnVersion() {
+        begin(MANUAL);
+        reach(Phase.HOLDING);
+        List<FakeTask> before = cluster.master.tasks.live("web");
+        cluster.time
+                .newLoop("watch")
+                .every(
+                        Duration.ofMillis(100),
+                        () -> assertThat(proxy.share("new")).isCloseTo(25, within(1.0)));
+
+        cluster.await(cluster.api().restartApp(id("/web"), FORCE));
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(cluster.master.tasks.live("web")).hasSize(5).doesNotContainAnyElementsOf(before);
+        assertThat(tasks("new")).hasSize(1);
+        assertThat(proxy.lost).isZero();
+    }
+
+    @Test
+    void aForcedChangeOfSomeFieldsDoesNotReleaseTheUnapprovedVersion() {
+        begin(MANUAL);
+        reach(Phase.HOLDING);
+        cluster.await(
+                cluster.api().updateApps(List.of(update("/web", "{'mem':64}")), SchedulerApi.AppMode.PATCH, FORCE));
+        assertEnds(State.FAILED, "old", 4);
+    }
+
+    @Test
     void aScaledReleaseEndsWithTheNewNumber() {
         begin(MANUAL);
         reach(Phase.HOLDING);

@@ -294,10 +294,10 @@ final class CombinedRun {
     }
 
     private void steer(Release release) {
-        cluster.send(
-                "POST",
-                RELEASES + "/" + release.id() + "/" + any(List.of("abort", "promote", "hold", "promote?full=true")),
-                "");
+        String step = "?step="
+                + (release.status().isStaged() ? release.status().stage().step() + 1 : 0);
+        List<String> actions = List.of("abort", "promote" + step, "hold", "promote" + step + "&full=true");
+        cluster.send("POST", RELEASES + "/" + release.id() + "/" + any(actions), "");
     }
 
     /** Returns whether the leader has answered. */

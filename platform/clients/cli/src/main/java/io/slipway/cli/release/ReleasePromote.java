@@ -3,6 +3,7 @@ package io.slipway.cli.release;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Release;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,6 +20,13 @@ final class ReleasePromote extends ApiCommand {
     @Option(names = "--full", description = "Skip all steps, and do not wait for checks without data.")
     private boolean full;
 
+    @Option(
+            names = "--step",
+            paramLabel = "N",
+            description = "The step to approve; it fails at another, so a repeated command approves once."
+                    + " Default: the present step.")
+    private @Nullable Integer step;
+
     ReleasePromote(Context context) {
         super(context);
     }
@@ -26,8 +34,8 @@ final class ReleasePromote extends ApiCommand {
     @Override
     protected void run() {
         Release release = Releases.get(client(), id);
-        Release now = client().releases()
-                .promote(release.id(), release.stage().map(Release.Stage::step).orElse(0), full);
+        int approved = step == null ? release.stage().map(Release.Stage::step).orElse(0) : step;
+        Release now = client().releases().promote(release.id(), approved, full);
         if (json()) {
             terminal().json(now.json());
         } else {

@@ -35,7 +35,7 @@ public final class ReleaseProgress {
             lines.add(stage(stage) + (stage.note().isEmpty() ? "" : ": " + stage.note()));
         }
         if (moved && release.isHeld()) {
-            lines.add(choices(release));
+            lines.add(choices(release, " --step " + stage.step()));
         }
         place = stage.phase() + stage.since();
         return lines;
@@ -56,8 +56,12 @@ public final class ReleaseProgress {
     }
 
     public static String choices(Release release) {
+        return choices(release, "");
+    }
+
+    private static String choices(Release release, String step) {
         String id = release.id().substring(0, Math.min(8, release.id().length()));
-        return "'slipway release promote " + id + "' continues, 'slipway release abort " + id + "' rolls back";
+        return "'slipway release promote " + id + step + "' continues, 'slipway release abort " + id + "' rolls back";
     }
 
     /** The end of a command that does not wait for a person. */

@@ -7,8 +7,10 @@ import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Watch;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.hosts.Edges;
 import io.slipway.scheduler.instance.Endings;
@@ -23,6 +25,7 @@ import io.slipway.scheduler.warmup.Warmups;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects what releases decide on. On the loop. */
 public final class ReleaseObserver {
+    /** So many new tasks of an app stand for all. */
+    private static final int TRIED_MAX = 20;
+
     private final SchedulerCore core;
     private final EndpointFeed feed;
     private final Proxies proxies;
@@ -75,6 +81,7 @@ public final class ReleaseObserver {
     public void close() {
         proxies.watch("releases", List.of());
         proxies.watch("rolling", List.of());
+        proxies.watch("tried", List.of());
         routes.close();
     }
 
@@ -121,26 +128,69 @@ public final class ReleaseObserver {
         Map<String, AnswerCheck> used = new HashMap<>();
         for (Release release : deploying) {
             AnswerCheck check = Objects.requireNonNullElseGet(
-                    answers.get(release.id()), () -> new AnswerCheck(proxies.routes(), compared(release)));
+                    answers.get(release.id()),
+                    () -> new AnswerCheck(proxies.routes(), compared(release), release::isNew));
             used.put(release.id(), check);
-            if (core.deployment(release.status().deployments().get(0)).isEmpty()) {
+            Stage stage = release.status().stage();
+            if (core.deployment(release.status().deployments().get(0)).isEmpty()
+                    && (stage == null || stage.phase() == Stage.Phase.RETIRING)) {
                 Comparison result = check.look(now);
                 observations.computeIfPresent(
                         release.id(), (id, seen) -> seen.withAnswers(result.verdict(), result.message()));
             }
         }
         answers = used;
+        tryNewTasks(deploying, observations, now);
+    }
+
+    /** Has a rolling release that can go back keep an old instance, for half of its time limit at most. */
+    private void tryNewTasks(List<Release> deploying, Map<String, Observation> observations, Instant now) {
+        Set<PathId> untried = new HashSet<>();
+        List<Watch> watched = new ArrayList<>();
+        for (Release release : deploying) {
+            ReleasePolicy policy = release.plan().policy();
+            AnswerCheck check = answers.get(release.id());
+            if (check == null
+                    || policy.staging() != null
+                    || !policy.autoRollback()
+                    || core.deployment(release.status().deployments().get(0)).isEmpty()
+                    || StoredTimes.hasPassed(
+                            release.status().timedSince(), policy.timeout().dividedBy(2), now)) {
+                continue;
+            }
+            for (RunSpec app : replaced(release).filter(Edges::isChecked).toList()) {
+                Instant configured = app.versionInfo().lastConfigChangeAt();
+                List<String> tasks =
+                        warmups
+                                .settled(
+                                        app,
+                                        serving(app, one -> one.configVersion().equals(configured)))
+                                .stream()
+                                .limit(TRIED_MAX)
+                                .map(one -> one.taskId().value())
+                                .toList();
+                Comparison result = check.lookAtNew(app.id(), tasks, proxies, now);
+                if (result.verdict() != Stage.Verdict.GOOD) {
+                    untried.add(app.id());
+                    tasks.forEach(task -> watched.add(new Watch(task, Set.of(ProxyKind.EDGE), 0, Watch.Purpose.COUNT)));
+                    observations.computeIfPresent(
+                            release.id(), (id, seen) -> seen.withAnswers(result.verdict(), result.message()));
+                }
+            }
+        }
+        proxies.watch("tried", watched);
+        warmups.awaitAnswers(untried);
     }
 
     /** Also the apps that keep their tasks: a new backend can break its frontend. */
     private List<PathId> compared(Release release) {
         Staging staging = release.plan().policy().staging();
-        if (replaced(release).findAny().isEmpty()
-                || (staging != null && staging.checks().isEmpty())) {
+        if (staging != null && staging.checks().isEmpty()) {
             return List.of();
         }
+        boolean replaces = replaced(release).findAny().isPresent();
         return release.plan().apps().keySet().stream()
-                .filter(id -> !release.isNew(id)
+                .filter(id -> (replaces || release.isNew(id))
                         && core.runSpec(id).filter(Edges::isChecked).isPresent())
                 .toList();
     }
@@ -206,6 +256,7 @@ public final class ReleaseObserver {
             apps.add(new Observation.Versions(
                     id,
                     split.wantedNew(app.instances()),
+                    split.wantedOld(),
                     fresh.size() + Endings.count(app, core.instances(id)),
                     old.size() + Endings.count(split.old(), core.instances(id)),
                     since));

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups the groups that it adds or removes, or whose dependencies it changes
  * @param steps in order; empty when there is nothing to do
  * @param currentStep the index of the current step, from 0
- * @param sentenced instances to kill first when scaling down
+ * @param sentenced instances to kill first when scaling down; while a release runs two versions, those to restart
  * @param wipe apps whose persistent volumes are deleted with them
  * @param startedAt when it started
  */
@@ -108,6 +108,11 @@ public record Deployment(
         SortedMap<PathId, RunSpec> targets = new TreeMap<>(after);
         targets.replaceAll(apps::getOrDefault);
         return new Deployment(id, version, before, targets, groups, steps, currentStep, sentenced, wipe, startedAt);
+    }
+
+    /** Returns a copy with other {@link #sentenced} instances. */
+    public Deployment sentencing(Set<InstanceId> others) {
+        return new Deployment(id, version, before, after, groups, steps, currentStep, others, wipe, startedAt);
     }
 
     /** Returns a copy at another step. */

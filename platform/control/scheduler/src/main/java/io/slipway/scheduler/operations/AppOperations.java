@@ -15,9 +15,11 @@ import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.replication.Decision;
 import io.slipway.scheduler.app.Versions;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.SchedulerApi.AppMode;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
+import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Instant;
 import java.util.List;
@@ -119,7 +121,18 @@ public final class AppOperations {
     private AppDefinition updated(AppUpdate update, @Nullable AppDefinition current, AppMode mode, Group root) {
         Instant rollback = mode == AppMode.CREATE ? null : update.rollbackTo();
         if (rollback == null) {
-            return GroupScope.ofApp(update.id(), root).apply(update, current, mode != AppMode.PUT_WHOLE);
+            GroupScope scope = GroupScope.ofApp(update.id(), root);
+            AppDefinition next = scope.apply(update, current, mode != AppMode.PUT_WHOLE);
+            // Some fields that overtake a release must not bring the rest of its unapproved version along.
+            RunSpec approved = core.split(update.id())
+                    .filter(Split::keepsOld)
+                    .map(Split::old)
+                    .orElse(null);
+            return approved instanceof AppDefinition old
+                            && mode != AppMode.PUT_WHOLE
+                            && Versions.between(current, next) == Versions.Change.CONFIG
+                    ? scope.apply(update, old, true)
+                    : next;
         }
         Set<String> others = new TreeSet<>();
         update.fields().fieldNames().forEachRemaining(others::add);
@@ -209,8 +222,15 @@ public final class AppOperations {
     /** Replaces all instances of an app. */
     public Decision<Entry, Effect, SchedulerApi.Deployment> restartApp(PathId id, Options options) {
         RunSpec app = core.runSpec(id).orElseThrow(() -> ApiError.unknownApp(id));
-        if (core.withholding(id).isPresent()) { // also with force: it would start the version that waits for a job
-            StagedRequests.refuseDuringRelease(id, core);
+        Optional<Deployment> ofBoth = core.releases()
+                .dividing(id)
+                .filter(release ->
+                        release.status().problem() == null && !release.status().awaitsJobs())
+                .flatMap(release -> core.deploymentOf(id));
+        if (ofBoth.isPresent()) {
+            return deployer.restartBoth(id, ofBoth.get(), options);
+        } else if (core.withholding(id).isPresent() || core.split(id).isPresent()) {
+            StagedRequests.refuseDuringRelease(id, core); // also with force: all would get the new version
         }
         Group root = core.root().withRunSpec(Versions.restarted(app, version), version);
         return deployer.deploy(root, options, new ChangeScope(id.parent(), Set.of(), Set.of(id)));

@@ -21,11 +21,13 @@ import io.slipway.scheduler.group.Remarks;
 import io.slipway.scheduler.group.TreeIndex;
 import io.slipway.scheduler.hosts.HostCheck;
 import io.slipway.scheduler.instance.Goal;
+import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.SchedulerApi.Options;
 import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.volume.DataChecks;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -150,6 +152,9 @@ public final class Deployer {
             return builder.decide(view(release.get(), Set.of(), remarks));
         }
         Set<Deployment> conflicts = core.deploymentsOf(plan.affected());
+        if (conflicts.isEmpty() && !options.force()) { // a release may have lost the deployment that locks its apps
+            StagedRequests.refuseOvertaking(proposal.changes(), core);
+        }
         boolean yields = !Planner.onlyAutoscales(plan) && conflicts.stream().allMatch(Planner::onlyAutoscales);
         if (!conflicts.isEmpty() && !options.force() && !yields) {
             throw ApiError.locked(conflicts.stream().map(Deployment::id).toList());
@@ -160,6 +165,7 @@ public final class Deployer {
         Answered.Request request = options.request();
         Answered answered = request == null ? null : new Answered(request, plan, scope.created());
         begin(proposal, plan, conflicts, options, answered);
+        StagedRequests.scaleOld(builder, StagedRequests.scaled(proposal.changes()), version);
         restored.records().forEach(builder::record);
         pins.apply(proposal.changes()).forEach(builder::record);
         builder.publish(new ApiEvent.GroupChangeSuccess(scope.group(), version, builder.now()));
@@ -194,6 +200,21 @@ public final class Deployer {
         options.review().check(core.root(), root);
         StagedRequests.scaleOld(builder, List.of(root.runSpec(id).orElseThrow()), version);
         return builder.decide(view(release.get(), Set.of(), List.of()));
+    }
+
+    /** Has a release that runs two versions of an app replace each instance by one of the same version. */
+    Decision<Entry, Effect, SchedulerApi.Deployment> restartBoth(PathId id, Deployment running, Options options) {
+        if (!options.dryRun()) {
+            options.review().checkEnding(Set.of(id));
+            Set<InstanceId> sentenced = new HashSet<>(running.sentenced());
+            sentenced.removeIf(one -> core.instances().get(one).isEmpty());
+            core.instances(id).stream().filter(one -> one.run() != null).forEach(one -> sentenced.add(one.id()));
+            Answered.Request request = options.request();
+            builder.record(new Entry.DeploymentPut(
+                    running.sentencing(sentenced), request == null ? null : new Answered(request, running, Set.of())));
+        }
+        return builder.decide(new SchedulerApi.Deployment(
+                options.dryRun() ? null : running.id(), version, running.describe(), Set.of(), List.of()));
     }
 
     /** @return the deployment that reverts it; empty with {@code force} */

@@ -128,6 +128,11 @@ public final class Releases {
         } else if (step.isPresent() && step.getAsInt() != stage.step() + 1) {
             throw new ApiError(
                     409, "Release " + id + " is at step " + (stage.step() + 1) + ", not " + step.getAsInt() + ".");
+        } else if (step.isEmpty() && mayBeRepeated(how, stage)) {
+            throw new ApiError(
+                    409,
+                    "Release " + id + " is at step " + (stage.step() + 1) + ", and this may repeat the promotion of an"
+                            + " earlier one. Name the step to approve: step=" + (stage.step() + 1) + ".");
         }
         StageMachine machine = new StageMachine(release, builder.now());
         Optional<ReleaseStatus> next = how == SchedulerApi.Steering.HOLD
@@ -141,6 +146,12 @@ public final class Releases {
                                 + (how == SchedulerApi.Steering.HOLD ? "held" : "promoted") + " now.")),
                 options);
         return builder.decide(id);
+    }
+
+    private static boolean mayBeRepeated(SchedulerApi.Steering how, Stage stage) {
+        return how == SchedulerApi.Steering.PROMOTE
+                ? stage.step() > 0
+                : how == SchedulerApi.Steering.PROMOTE_FULLY && stage.forced();
     }
 
     /**
@@ -263,7 +274,7 @@ public final class Releases {
         Optional<Deployment> other = core.deploymentsOf(apps).stream()
                 .filter(deployment -> !replaced.contains(deployment) && !apps.containsAll(deployment.affected()))
                 .findFirst();
-        if (other.isPresent()) {
+        if (other.isPresent() && !release.status().isStaged()) { // else its unapproved version would stay
             String why = "deployment " + other.get().id() + " is changing its apps together with others";
             return ReleaseMachine.rollbackFailed(next, why, builder.now());
         }

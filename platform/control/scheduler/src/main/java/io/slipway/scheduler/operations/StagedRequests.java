@@ -197,6 +197,14 @@ final class StagedRequests {
         });
     }
 
+    /** @throws ApiError 409 if a change gives another configuration to an app that a release divides */
+    static void refuseOvertaking(GroupChanges changes, SchedulerCore core) {
+        changes.apps().stream()
+                .filter(app ->
+                        restarts(app) && core.releases().dividing(app.id()).isPresent())
+                .forEach(app -> refuseDuringRelease(app.id(), core));
+    }
+
     /** The deployment of the release that divides all changed apps, if the changes only scale them. */
     static Optional<Deployment> scaledDuring(GroupChanges changes, SchedulerCore core) {
         boolean scaling = !changes.apps().isEmpty()
@@ -225,7 +233,11 @@ final class StagedRequests {
     static void scaleOld(DecisionBuilder builder, List<RunSpec> scaled, Instant now) {
         Map<String, Release> changed = new LinkedHashMap<>();
         for (RunSpec app : scaled) {
-            if (builder.core().split(app.id()).filter(Split::keepsOld).isPresent()) {
+            if (builder.core()
+                    .releases()
+                    .split(app.id())
+                    .filter(Split::keepsOld)
+                    .isPresent()) {
                 Release release = builder.core().releases().dividing(app.id()).orElseThrow();
                 changed.put(
                         release.id(),
@@ -235,11 +247,12 @@ final class StagedRequests {
         changed.values().forEach(release -> builder.record(new Entry.ReleasePut(release)));
     }
 
-    /** The new definitions of the apps whose number of instances changes. */
+    /** The new definitions of the apps that keep their tasks, and whose number of instances changes. */
     static List<RunSpec> scaled(GroupChanges changes) {
         return changes.apps().stream()
                 .filter(app -> app.before() != null
                         && app.after() != null
+                        && !restarts(app)
                         && app.before().instances() != app.after().instances())
                 .map(app -> Objects.requireNonNull(app.after()))
                 .toList();

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.UnreachableStrategy;
 import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.DeploymentLifecycle;
@@ -58,6 +59,9 @@ import java.util.stream.Stream;
 public final class DeploymentReconciler {
     /** The label that sets the timeout of an app's deployments in seconds. */
     static final String TIMEOUT_LABEL = AppDefinition.DEPLOYMENT_TIMEOUT_LABEL;
+
+    /** How long a replacement without health checks runs before a restart of two versions goes on. */
+    private static final Duration RESTART_SETTLES = Duration.ofSeconds(5);
 
     private final SchedulerCore core;
     private final DecisionBuilder builder;
@@ -261,16 +265,33 @@ public final class DeploymentReconciler {
         schedule(missingOld > 0 ? split.old() : app, missingOld > 0 ? missingOld : missingNew);
     }
 
-    /** Stops surplus instances of one version, and those on drained agents that are replaced. Returns how many lack. */
+    /**
+     * Stops surplus instances of one version, and those that are replaced: all on drained agents, and the sentenced ones
+     * one by one. Returns how many lack.
+     */
     private int keep(RunSpec version, List<Instance> present, int wanted) {
-        List<Instance> moving = present.stream().filter(Instance::isMoving).toList();
+        Set<InstanceId> sentenced =
+                core.deploymentOf(version.id()).map(Deployment::sentenced).orElse(Set.of());
+        Optional<Instance> restarted =
+                present.stream().filter(one -> sentenced.contains(one.id())).findFirst();
+        List<Instance> moving = present.stream()
+                .filter(one -> one.isMoving() || restarted.equals(Optional.of(one)))
+                .toList();
         List<Instance> staying =
-                present.stream().filter(instance -> !instance.isMoving()).toList();
+                present.stream().filter(one -> !moving.contains(one)).toList();
         Set<InstanceId> serving = serving(version, staying);
+        if (restarted.isPresent() && !version.hasHealthChecks()) {
+            staying.stream()
+                    .filter(one -> !StoredTimes.hasPassed(one.since(), RESTART_SETTLES, now))
+                    .forEach(one -> serving.remove(one.id()));
+        }
         KillOrder.choose(version, staying, Set.of(), serving, staying.size() - wanted)
                 .forEach(instance -> dismiss(version, instance, "the release needs fewer instances of its version"));
         KillOrder.choose(version, moving, Set.of(), Set.of(), Math.min(wanted, serving.size()) + moving.size() - wanted)
-                .forEach(instance -> dismiss(version, instance, "its agent is being drained"));
+                .forEach(instance -> dismiss(
+                        version,
+                        instance,
+                        instance.isMoving() ? "its agent is being drained" : "the app is restarted"));
         return Math.max(0, wanted - staying.size());
     }
 
@@ -387,10 +408,15 @@ public final class DeploymentReconciler {
         if (app.isOnEveryNode()) {
             return followNodes(app, true);
         }
-        if (core.releases().split(app.id()).isPresent()) { // the release has it, and it may have been scaled
-            return core.runSpec(app.id())
-                    .filter(present -> isComplete(present, true))
-                    .isPresent();
+        Optional<Split> split = core.releases().split(app.id());
+        if (split.isPresent()) { // the release has it, and it may have been scaled, even to 0
+            return action.type() != ActionType.RestartApplication
+                    || (!split.get().keepsOld()
+                            && core.instances(app.id()).stream()
+                                    .noneMatch(one -> deployment.sentenced().contains(one.id()))
+                            && core.runSpec(app.id())
+                                    .filter(present -> isComplete(present, true))
+                                    .isPresent());
         }
         int before = builder.size();
         if (action.type() == ActionType.RestartApplication) {
@@ -482,6 +508,9 @@ public final class DeploymentReconciler {
         }
         boolean down = leaving > 0 || fresh.size() > freshServing.size();
         int stop = drain ? old.size() + freshServing.size() - app.instances() : rules.stop();
+        if (!drain && healthy > 0 && warmups.keepsLastOld(app, fresh)) {
+            stop = Math.min(stop, old.size() - 1);
+        }
         for (Instance instance : KillOrder.choose(app, old, first(app, sentenced, freshServing), serving, stop)) {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
             if (app.isResident() && surplus-- <= 0) {

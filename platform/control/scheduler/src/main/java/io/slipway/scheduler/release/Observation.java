@@ -30,9 +30,10 @@ public record Observation(
      * The instances of one app.
      *
      * @param wanted how many instances the new version needs for this step
+     * @param wantedOld how many the old version has
      * @param since when the last of those began to run
      */
-    public record Versions(PathId app, int wanted, int newServing, int oldServing, Instant since) {}
+    public record Versions(PathId app, int wanted, int wantedOld, int newServing, int oldServing, Instant since) {}
 
     /** Copies the lists. */
     public Observation {

@@ -199,7 +199,7 @@ public record ReleaseStatus(
     }
 
     /** When its time limit began: again after each job, since those have their own. */
-    Instant timedSince() {
+    public Instant timedSince() {
         return jobs.stream()
                 .map(JobStatus::since)
                 .filter(since::isBefore)

@@ -111,6 +111,8 @@ public final class StageMachine {
             return known;
         } else if (seen.lack().isPresent()) {
             return known.withNote(seen.lack().get());
+        } else if (!stage.forced() && !isLast() && seen.apps().stream().anyMatch(app -> app.wanted() == 0)) {
+            return known.in(Phase.HOLDING, now).withNote("it is held, because the app was stopped");
         } else if (stage.phase() != Phase.UNDECIDED && !isOver(step().hold())) {
             return known.withNote("");
         }
@@ -144,7 +146,7 @@ public final class StageMachine {
     private ReleaseStatus restore(Observation seen) {
         Problem why = Objects.requireNonNull(status.problem());
         Optional<String> broken = seen.apps().stream()
-                .filter(app -> app.oldServing() == 0 && app.newServing() > 0)
+                .filter(app -> app.wantedOld() > 0 && app.oldServing() == 0 && app.newServing() > 0)
                 .findFirst()
                 .map(app -> "no instance of the previous version of " + app.app() + " serves");
         if (broken.isPresent()) {

@@ -32,6 +32,7 @@ public final class Warmups {
     private final SchedulerCore core;
     private final PortProber prober;
     private Map<Key, Warmup> all = Map.of();
+    private Set<PathId> untried = Set.of();
     private final Set<PathId> progressed = new TreeSet<>();
 
     private record Key(PathId app, Instant configuredAt) {
@@ -85,6 +86,10 @@ public final class Warmups {
                     });
         }
         for (Deployment deployment : core.deployments()) {
+            deployment.sentenced().stream() // a restart of two versions goes on by the clock
+                    .flatMap(id -> core.instances().get(id).stream())
+                    .filter(one -> core.split(one.app()).isPresent())
+                    .forEach(one -> progressed.add(one.app()));
             deployment.after().values().stream()
                     .filter(app -> isProbedIn(deployment, app))
                     .forEach(app -> {
@@ -117,6 +122,19 @@ public final class Warmups {
                 && isProbed(app)
                 && !ProxyKind.of(app).isEmpty()
                 && core.releases().startedBy(deployment.id()).isEmpty();
+    }
+
+    /** Sets the apps whose new instances have not answered their clients well yet. */
+    public void awaitAnswers(Set<PathId> apps) {
+        untried.stream().filter(app -> !apps.contains(app)).forEach(progressed::add);
+        untried = apps;
+    }
+
+    /** Whether the last old instance stays for now: the new ones have found room beside it, but are still untried. */
+    public boolean keepsLastOld(RunSpec app, List<Instance> fresh) {
+        return untried.contains(app.id())
+                && !app.isResident()
+                && fresh.stream().filter(one -> one.run() != null).count() >= app.instances();
     }
 
     /** Returns and clears the apps of which an instance has settled. */

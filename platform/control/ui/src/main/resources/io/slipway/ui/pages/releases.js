@@ -56,7 +56,7 @@ function Steering({ release }) {
       done="Rolling back."><p>Requests go back to the previous version, and the new instances are removed.</p><//>
     ${release.stage && !awaitsJobs(release) && html`
       <${Action} label="Hold" run=${act('hold', { step })} done="The release is held at this step." />
-      <${Action} label="Promote fully" title="Skip all steps" run=${act('promote', { full: true })} done="Promoted.">
+      <${Action} label="Promote fully" title="Skip all steps" run=${act('promote', { step, full: true })} done="Promoted.">
         <p>The new version gets all requests, without the checks of the remaining steps.</p>
       <//>
       <${Action} label="Promote" kind="primary" run=${act('promote', { step })} done="Promoted to the next step." />`}`;
