@@ -5,6 +5,8 @@ import io.slipway.mesosapi.HealthReport;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,14 @@ import org.jspecify.annotations.Nullable;
  * the loop it is given.
  */
 public final class HealthChecker {
+    /** Most programs start within this time, so earlier failures tell nothing. */
+    private static final Duration USUAL_START = Duration.ofSeconds(10);
+
+    /** The causes may all differ, as the output of a command does. */
+    private static final int EARLY_CAUSES_MAX = 3;
+
+    private final Set<String> earlyCauses = new HashSet<>();
+    private final Instant started;
     private final HealthStreak streak;
     private final Probing probing;
     private final EventLoop loop;
@@ -24,6 +34,9 @@ public final class HealthChecker {
 
         /** The maximum number of consecutive failures is reached; the check has ended. */
         void gaveUp(HealthReport report);
+
+        /** It fails for this cause, which does not count during the grace period. */
+        default void failsEarly(String cause) {}
     }
 
     /**
@@ -37,6 +50,7 @@ public final class HealthChecker {
             Prober prober,
             EventLoop loop,
             Listener listener) {
+        this.started = started;
         this.streak = new HealthStreak(check, started, before);
         this.probing = new Probing(
                 new Probing.Plan(check.probe(), check.interval(), check.timeout()), prober, loop, this::judge);
@@ -68,6 +82,11 @@ public final class HealthChecker {
             listener.gaveUp(changed);
         } else if (changed != null) {
             listener.changed(changed);
+        } else if (answer.kind() != Prober.Answer.Kind.SUCCESS
+                && !now.isBefore(started.plus(USUAL_START))
+                && earlyCauses.size() < EARLY_CAUSES_MAX
+                && earlyCauses.add(answer.words())) {
+            listener.failsEarly(answer.words());
         }
     }
 }

@@ -42,6 +42,11 @@ public final class TaskHealth {
         }
 
         @Override
+        public void failsEarly(String cause) {
+            listener.failsEarly(cause);
+        }
+
+        @Override
         public void gaveUp(HealthReport now) {
             stop();
             report = now.of(number);

@@ -93,6 +93,11 @@ final class TaskChecks {
         }
 
         @Override
+        public void failsEarly(String cause) {
+            perform.accept(machine.checked("the health check does not pass yet: " + cause));
+        }
+
+        @Override
         public void gaveUp(HealthReport report) {
             perform.accept(machine.unhealthy(report, policy));
         }

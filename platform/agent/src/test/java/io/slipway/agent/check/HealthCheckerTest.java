@@ -20,6 +20,7 @@ class HealthCheckerTest {
     private final List<HealthReport> changes = new ArrayList<>();
     private final List<HealthReport> ends = new ArrayList<>();
     private final Deque<Prober.Answer> answers = new ArrayDeque<>();
+    private final List<String> early = new ArrayList<>();
     private int probes;
 
     private static HealthCheck check(Duration grace, int maxFailures) {
@@ -41,6 +42,11 @@ class HealthCheckerTest {
             @Override
             public void changed(HealthReport report) {
                 changes.add(report);
+            }
+
+            @Override
+            public void failsEarly(String cause) {
+                early.add(cause);
             }
 
             @Override
@@ -108,7 +114,10 @@ class HealthCheckerTest {
     void countsNoFailureDuringTheGraceBeforeTheFirstSuccess() {
         fail(100);
         checker(check(Duration.ofSeconds(55), 3), null).start(Duration.ZERO);
-        time.advance(Duration.ofSeconds(54));
+        time.advance(Duration.ofSeconds(9));
+        assertThat(early).isEmpty();
+        time.advance(Duration.ofSeconds(45));
+        assertThat(early).as("the cause is told once").containsExactly("refused");
         assertThat(changes).isEmpty();
         time.advance(Duration.ofSeconds(6));
         assertThat(changes).extracting(HealthReport::consecutiveFailures).containsExactly(1);

@@ -233,12 +233,21 @@ abstract class UiJourneys extends UiPart {
 
         editBeta("sleep 3601", "canary");
         ui.page().getByLabel("Compare error rates").uncheck();
+        ui.field("CPUs").press("Enter"); // deploys nothing
+        ui.page().reload();
+        ui.sees("This is your draft");
+        PlaywrightAssertions.assertThat(ui.page().locator(".release select")).hasValue("canary");
+        ui.sees("It is valid");
         ui.inspect("canary-form");
         ui.click("Deploy");
         ui.sees("gets 10 % of the requests");
         ui.open("/ui/service/beta");
         ui.sees("3 old, 1 new, waits for approval");
         ui.inspect("service-canary");
+        ui.click("Edit");
+        ui.fill("Command", "sleep 3609");
+        ui.sees("Promote or abort it first");
+        ui.click("Cancel");
         ui.click("Promote");
         ui.sees("3 old, 3 new");
 
@@ -256,10 +265,65 @@ abstract class UiJourneys extends UiPart {
         ui.confirm("Abort and roll back");
         ui.seesStatus("Rolled back");
 
+        ui.open("/ui/service/beta/-/configuration");
+        PlaywrightAssertions.assertThat(ui.field("From version")).containsText("(aborted)");
+        PlaywrightAssertions.assertThat(ui.field("From version").locator(":checked"))
+                .not()
+                .containsText("aborted");
+
         editBeta("sleep 3603", "rolling");
         ui.click("Deploy");
         ui.seesStatus("Live");
         send("DELETE", "/v2/apps/beta", "");
+    }
+
+    @Test
+    @Order(6)
+    void aNamedVolumeIsResizedAndNamedBeforeADrain() {
+        send(
+                "POST",
+                "/v2/apps",
+                "{'id':'/kept','cmd':'sleep 3600','cpus':0.1,'mem':32,'files':[{'path':'a','content':'a\\r\\nb'}],"
+                        + "'container':{'type':'MESOS','volumes':[{'containerPath':'stuff','mode':'RW','named':{'name':'stuff','size':10}}]}}");
+        ui.open("/ui/service/kept/-/edit");
+        ui.page().locator("summary").getByText("Volumes").click();
+        PlaywrightAssertions.assertThat(ui.field("Size (MiB)")).hasValue("10");
+        ui.fill("Size (MiB)", "20");
+        ui.page().locator("summary").getByText("Config files").click();
+        ui.fill("Content", "a\nc");
+        ui.click("Deploy");
+        ui.seesStatus("Running");
+        assertThat(app("/kept").at("/container/volumes/0/named/size").asInt()).isEqualTo(20);
+        assertThat(app("/kept").at("/files/0/content").asText()).isEqualTo("a\r\nc");
+        ui.click("Files");
+        ui.sees("A volume.");
+
+        ui.open("/ui/nodes");
+        ui.click(slipway.awaitRunning("kept", 1, SOON).get(0).path("host").asText());
+        ui.ask("Drain");
+        PlaywrightAssertions.assertThat(ui.page().locator("dialog .note")).containsText("/kept");
+        ui.confirm("Drain");
+        ui.seesStatus("Drained");
+        String node = ui.page().url();
+        ui.open("/ui/service/kept");
+        ui.seesStatus("Waiting");
+        ui.sees("The drain of");
+        ui.page().navigate(node);
+        ui.click("Activate");
+        ui.seesStatus("Active");
+        send("DELETE", "/v2/apps/kept?wipe=true&force=true", "");
+    }
+
+    @Test
+    @Order(6)
+    void aServiceThatIsStuckInADeploymentIsStoppedInTheList() {
+        send("POST", "/v2/apps", "{'id':'/stuck/web','cmd':'sleep 3600','cpus':500,'mem':32}");
+        ui.open("/ui/services/stuck");
+        ui.page().getByLabel("Select /stuck/web").check();
+        ui.ask("Stop");
+        ui.confirm("Stop");
+        assertThat(app("/stuck/web").path("instances").asInt()).isZero();
+        send("DELETE", "/v2/groups/stuck?force=true", "");
     }
 
     private void editBeta(String command, String strategy) {

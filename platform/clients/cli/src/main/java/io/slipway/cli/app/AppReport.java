@@ -82,7 +82,11 @@ public final class AppReport {
     }
 
     private static String detail(Task task) {
-        if (task.running() && task.healthy().orElse(true)) {
+        if (task.running()
+                && task.healthy().isEmpty()
+                && Obstacles.stateOf(task).equals("starting")) {
+            return task.message(); // why its health check does not pass yet
+        } else if (task.running() && task.healthy().orElse(true)) {
             return FixedWording.unkeptVolume(task.message()).orElse("");
         }
         return task.running() ? task.lastHealthFailure() : task.message();

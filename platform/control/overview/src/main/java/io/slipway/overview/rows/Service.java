@@ -63,7 +63,14 @@ record Service(RunSpec spec, ServiceStatus status, int wanted, int ready, int wa
         } else {
             status = spec.instances() == 0 ? ServiceStatus.STOPPED : ServiceStatus.RUNNING;
         }
-        return new Service(spec, status, wanted, ready, waiting, broken);
+        // In a crash loop, a task that has just started is about to end too.
+        return new Service(
+                spec,
+                status,
+                wanted,
+                status == ServiceStatus.FAILING && !spec.hasHealthChecks() ? stable : ready,
+                waiting,
+                broken);
     }
 
     private static boolean isDelayed(SchedulerSnapshot snapshot, RunSpec spec, int waiting, Instant now) {

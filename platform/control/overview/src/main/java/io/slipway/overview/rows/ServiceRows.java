@@ -220,17 +220,41 @@ public final class ServiceRows {
                         .map(failure -> "the last task has ended: " + failure.message())
                         .orElse("");
             case WAITING ->
-                snapshot.queued(id)
-                        .map(item -> String.join("; ", item.reasonsInWords()))
-                        .orElse("");
+                drained(id)
+                        + snapshot.queued(id)
+                                .map(item -> String.join("; ", item.reasonsInWords()))
+                                .orElse("");
             case UNAVAILABLE, DEGRADED ->
                 snapshot.instances().getOrDefault(id, List.of()).stream()
                         .map(ServiceRows::problem)
                         .flatMap(Optional::stream)
                         .findFirst()
                         .orElse("");
+            case STARTING, DEPLOYING, RELEASING ->
+                snapshot.instances().getOrDefault(id, List.of()).stream()
+                        .filter(one -> service.spec().hasHealthChecks()
+                                && one.condition() == Condition.RUNNING
+                                && !Boolean.TRUE.equals(one.placed().healthy()))
+                        .map(one -> one.placed().message())
+                        .filter(message -> !message.isEmpty())
+                        .findFirst()
+                        .orElse("");
             default -> "";
         };
+    }
+
+    private String drained(PathId id) {
+        return snapshot.failures().getOrDefault(id, List.of()).stream()
+                .limit(1)
+                .filter(failure -> failure.isByDrain()
+                        && snapshot.instances().getOrDefault(id, List.of()).stream()
+                                .anyMatch(one -> one.isWaiting()
+                                        && failure.taskId()
+                                                .value()
+                                                .startsWith(one.id().value())))
+                .map(failure -> "the drain of " + failure.host() + " has stopped it; ")
+                .findFirst()
+                .orElse("");
     }
 
     private static Optional<String> problem(Instance instance) {
@@ -290,7 +314,7 @@ public final class ServiceRows {
                 .put("task", failure.taskId().value())
                 .put("agent", failure.agentId() == null ? "" : failure.agentId().value())
                 .put("host", failure.host())
-                .put("message", failure.message())
+                .put("message", (failure.isByDrain() ? "its node was drained; " : "") + failure.message())
                 .put("exitCode", failure.exitCode())
                 .put("preempted", failure.isPreemption())
                 .put("version", Timestamps.format(failure.version()))

@@ -47,13 +47,18 @@ public record Failure(
         return reason == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED;
     }
 
+    /** Whether a drain of its node has stopped it. */
+    public boolean isByDrain() {
+        return state == TaskState.TASK_KILLED && reason == TaskStatus.Reason.REASON_AGENT_DRAINING;
+    }
+
     /**
      * Whether it says something about this definition. A task that was lost or stopped with its agent does not, and
      * neither does one of an earlier configuration: the change may have been the fix.
      */
     public boolean countsAgainst(RunSpec spec) {
         boolean stopped = state == TaskState.TASK_KILLED
-                && (reason == null || reason == TaskStatus.Reason.REASON_TASK_KILLED_DURING_LAUNCH);
+                && (reason == null || reason == TaskStatus.Reason.REASON_TASK_KILLED_DURING_LAUNCH || isByDrain());
         return !isPreemption()
                 && !stopped
                 && !OF_AGENTS.contains(Condition.of(state))

@@ -14,6 +14,11 @@ import { countProblems, Fields, ProblemCount } from './field.js';
 
 const TYPING_MS = 400;
 
+const LOCKED = { message: 'Another deployment is changing it. Wait for that, or replace it.' };
+
+/** A browser would send the form. Only its button does. */
+const ignoreEnter = event => event.key === 'Enter' && event.target.matches('input:not([type=file])') && event.preventDefault();
+
 /** Asks the server what it would say, after a pause in typing. `key` is null while there is nothing to ask. */
 export function useTrial(key, trial) {
   const load = signal => new Promise(typed => setTimeout(typed, TYPING_MS)).then(() => signal.aborted || trial(signal));
@@ -102,19 +107,20 @@ const Changes = ({ of, planned }) => of.map(one => html`
 
 /**
  * @param name under which the draft is kept, as long as the tab is open
- * @param start the `base` document with its `version` on the server, and the `document` to begin with
+ * @param start the `base` document with its `version` on the server, the `document` to begin with, and the first `choices`
  * @param sections returns those of the form for a document, each with a `name` and `fields`
- * @param trial asks the server about a reading, and returns the `verdict` to show and the `changes` of its plan
- * @param save sends a reading; it also gets `base`, `version` and `force`
+ * @param trial asks the server about a reading, and returns the `verdict` to show and the `changes` of its plan; it also
+ *   gets a signal and the `choices`
+ * @param save sends a reading; it also gets `base`, `version`, `choices` and `force`
  * @param current returns the `base` and `version` that the server has now, after it has refused with 412
- * @param children more cards before the button
+ * @param children returns more cards for the `choices` and a function that changes them; they are part of the draft
  * @param forcible whether a refusal with 409 can be overruled
  */
 export function DocumentEditor({ name, start, sections, trial, save, current, forcible, label, cancel, children }) {
   const fresh = useMemo(() => ({ ...start, text: pretty(start.document ?? start.base) }), []);
   const [state, setState] = useState(() => {
     const draft = parse(drafts.read(name) ?? '').value;
-    return draft ? { ...draft, restored: true } : fresh;
+    return draft ? { choices: start.choices, ...draft, restored: true } : fresh;
   });
   const [conflict, setConflict] = useState(null);
   const [files, setFiles] = useState({});
@@ -123,9 +129,9 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
   const parsed = useMemo(() => (yaml ? {} : parse(state.text)), [state.text]);
   const syntax = yaml ? '' : parsed.problem ?? (isObject(parsed.value) ? '' : 'Expected an object in braces.');
   const file = { text: state.text, files, running: current ? [state.base] : [] };
-  const key = useMemo(() => JSON.stringify(file), [state, files]);
+  const key = useMemo(() => JSON.stringify([file, state.choices]), [state, files]);
   const tried = useTrial(!syntax && (state !== fresh || start.document) ? key : null, signal => withReading(file, async reading => {
-    const { verdict, changes = [{ before: state.base, after: reading.definition }] } = await trial?.(reading, signal) ?? {};
+    const { verdict, changes = [{ before: state.base, after: reading.definition }] } = await trial?.(reading, signal, state.choices) ?? {};
     return { reading, verdict, changes: await compare(changes, signal) };
   }, signal));
   const error = work.error ?? tried.error;
@@ -134,8 +140,8 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
   const valid = useMemo(() => (syntax || yaml ? parse(state.valid ?? fresh.text).value : parsed.value), [parsed]);
   const document = (yaml && last.current?.definition) || valid;
   const update = changes => {
-    const { base, version, text } = state;
-    const next = { base, version, text, valid: syntax || yaml ? state.valid : text, ...changes };
+    const { base, version, text, choices } = state;
+    const next = { base, version, text, choices, valid: syntax || yaml ? state.valid : text, ...changes };
     drafts.write(name, JSON.stringify(next));
     setState(next);
     work.clear();
@@ -149,14 +155,14 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
     setFiles(next);
     work.clear();
   };
-  const locked = forcible && work.error?.status === 409;
+  const locked = forcible && work.error?.status === 409 && Boolean(work.error.data?.deployments);
   const form = { document, problems: yaml ? [] : error?.details ?? [], change: next => update({ text: pretty(next) }) };
   const submit = event => {
     event.preventDefault();
     work.run(async () => {
       if (syntax) throw new Error('Nothing was sent: the JSON is not valid.');
       try {
-        await withReading(file, reading => save(reading, { base: state.base, version: state.version, force: locked }));
+        await withReading(file, reading => save(reading, { base: state.base, version: state.version, choices: state.choices, force: locked }));
         drafts.write(name, null);
       } catch (refusal) {
         if (refusal.status !== 412 || !current) throw refusal;
@@ -172,7 +178,7 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
   return html`
     ${state.restored && html`
       <${Note} kind="go">This is your draft from before. <button type="button" class="link" onClick=${discard}>Discard it</button><//>`}
-    <form class="stack" onSubmit=${submit}>
+    <form class="stack" onSubmit=${submit} onKeyDown=${ignoreEnter}>
       <div class="columns">
         <${Card}><fieldset disabled=${Boolean(syntax) || yaml}><${Sections} sections=${sections(document)} form=${form} /></fieldset><//>
         <div class="source card field">
@@ -186,9 +192,9 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
       </div>
       ${tried.data && (current || trial) && html`
         <${Card} title="Your changes"><${Changes} of=${tried.data.changes} planned=${Boolean(trial)} /><//>`}
-      ${children}
+      ${children?.(state.choices, choices => update({ choices }))}
       <div class="card submit">
-        <div role="status">${error ? html`<${Problem} error=${error} />` : tried.data?.verdict}</div>
+        <div role="status">${error ? html`<${Problem} error=${locked ? LOCKED : error} />` : tried.data?.verdict}</div>
         <a href=${cancel} onClick=${discard}>Cancel</a>
         <button class=${locked ? 'danger filled' : 'primary'} aria-disabled=${work.busy}>
           ${locked ? 'Replace the running deployment' : label}

@@ -2,7 +2,8 @@
 //
 // A field has a `label`, a `path` and a `type`, and may have: `help`, `width`, `required`, `fallback` (the value while
 // it is not set), `keepEmpty`, `min`, `max`, `whole`, `options`, `write` (replaces the plain way to set it), and for
-// `items` the `fields` of an item and a `blank` one. A `form` has the `document`, its `problems`, and `change`.
+// `items` the `fields` of an item, or a function of the item that returns them, and a `blank` one.
+// A `form` has the `document`, its `problems`, and `change`.
 import { html } from 'htm/preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { number } from '../core/format.js';
@@ -37,6 +38,7 @@ function Text({ field, value, set, ...aria }) {
     setTyped(text);
     if (text === '' && !field.keepEmpty) set(undefined);
     else if (field.type === 'number') set(toNumber(text));
+    else if (shown.includes('\r\n')) set(text.replaceAll('\n', '\r\n')); // a text area has only line feeds
     else set(field.type === 'json' ? parse(text).value ?? text : text);
   };
   const common = { ...aria, value: typed ?? shown, onInput: input, onBlur: () => setTyped(null), spellcheck: false };
@@ -106,10 +108,11 @@ function Items({ field, form }) {
   const items = Array.isArray(found) ? found : [];
   const write = next => form.change(field.write?.(form.document, next) ?? withValue(form.document, field.path, next));
   const inner = { ...form, problems: [], document: withValue(form.document, field.path, items) };
+  const fieldsOf = item => (Array.isArray(field.fields) ? field.fields : field.fields(item));
   return html`
-    ${items.map((_, i) => html`
+    ${items.map((item, i) => html`
       <div class="item">
-        ${field.fields.map(one => html`<${Field} form=${inner} field=${{ ...one, path: [...field.path, i, ...one.path] }} />`)}
+        ${fieldsOf(item).map(one => html`<${Field} form=${inner} field=${{ ...one, path: [...field.path, i, ...one.path] }} />`)}
         <button type="button" class="small" aria-label="Remove number ${i + 1} of ${field.label}"
           onClick=${() => write(items.filter((__, other) => other !== i))}>Remove</button>
       </div>`)}

@@ -22,6 +22,10 @@ function writeImage(app, image) {
 
 const writeVolumes = (app, volumes) => ({ ...app, container: { type: 'MESOS', ...app.container, volumes } });
 
+const volumeFields = volume => [text('Path in the task', 'containerPath'), ...(volume?.named
+  ? [text('Name', 'named.name', { keepEmpty: true }), whole('Size (MiB)', 'named.size')]
+  : [whole('Size (MiB)', 'persistent.size'), text('Path on the host', 'hostPath')])];
+
 /** The network of the host has `portDefinitions`, the others have `portMappings`. Ports move with the network. */
 function writeNetwork(app, mode) {
   const next = withValue(app, at('networks.0.mode'), mode);
@@ -88,9 +92,8 @@ export const appSections = (app, isNew) => [
   },
   {
     name: 'Volumes',
-    fields: [items('Volumes', 'container.volumes', { containerPath: 'data', mode: 'RW', persistent: { size: 1024 } }, [
-      text('Path in the task', 'containerPath'), whole('Size (MiB)', 'persistent.size'), text('Path on the host', 'hostPath'),
-    ], { write: writeVolumes, help: 'One with a size is persistent: its instance stays on the node that has it.' })],
+    fields: [items('Volumes', 'container.volumes', { containerPath: 'data', mode: 'RW', persistent: { size: 1024 } }, volumeFields,
+      { write: writeVolumes, help: 'One with a size is persistent: its instance stays on the node that has it.' })],
   },
   { name: 'Config files', fields: [configFiles('files')] },
   {

@@ -7,7 +7,7 @@ import { amount, bytes, count, number, RESOURCES, sentence } from '../core/forma
 import { go, here, links } from '../core/router.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { announce, Bar, Card, Facts, Heading, load, Loaded, Meter, Note, Status, Tabs } from '../parts/basics.js';
+import { announce, Bar, Card, Facts, Heading, load, Loaded, Meter, Note, Problem, ServiceLinks, Status, Tabs } from '../parts/basics.js';
 import { DiskUse } from '../parts/disk.js';
 import { LastEvents } from '../parts/events.js';
 import { History } from '../parts/history.js';
@@ -86,6 +86,20 @@ async function hasJoinedAgain(node) {
   return slaves.some(other => other.id !== node.id && other.connected && other.hostname === node.host);
 }
 
+/** The services that cannot leave a node, because their data is there. */
+function Staying({ node }) {
+  const { data, error } = useData(withQuery('/slipway/v1/volumes', { agentId: node.id, usage: false }), { once: true });
+  const ids = [...new Set((data?.volumes ?? []).filter(row => row.state === 'in-use')
+    .flatMap(row => (row.users.length > 0 ? row.users : [row.app])))];
+  return html`
+    <${Problem} error=${error} />
+    ${ids.length > 0 && html`
+      <${Note} kind="wait">
+        These have data here, so they stop and stay down until you activate the node or move their volumes:
+        ${' '}<${ServiceLinks} ids=${ids.slice(0, 20)} total=${ids.length} />
+      <//>`}`;
+}
+
 function NodeActions({ node }) {
   const agent = { agent_id: { value: node.id } };
   const drain = ({ minutes, finish }) => operate('DRAIN_AGENT', {
@@ -102,7 +116,8 @@ function NodeActions({ node }) {
   return html`
     ${['active', 'deactivated'].includes(node.status) && html`
       <${Action} label="Drain" title="Drain ${node.host}" run=${drain} done="Draining ${node.host}.">
-        <p>The node gets no new tasks. Its ${count(node.tasks, 'task')} will be stopped, and services move to other nodes.</p>
+        <p>The node gets no new tasks. Its ${count(node.tasks, 'task')} will be stopped, and services without data on it move.</p>
+        <${Staying} node=${node} />
         <${Input} name="minutes" type="number" min="1" max="100000" label="Deadline in minutes"
           help="After it, tasks are stopped even without a replacement. Empty for none." />
         <${Input} name="finish" type="number" min="0" max="100000" label="Minutes for builds and jobs"

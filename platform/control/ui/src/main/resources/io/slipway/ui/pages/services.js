@@ -1,7 +1,7 @@
 // The services of a group, with its groups as folders. A filter searches everything below the group.
 import { html } from 'htm/preact';
-import { useState } from 'preact/hooks';
-import { ApiError, escaped, OVERVIEW, send, withQuery } from '../core/api.js';
+import { useRef, useState } from 'preact/hooks';
+import { ApiError, escaped, get, OVERVIEW, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { count, mebibytes, number, sentence } from '../core/format.js';
 import { go, links } from '../core/router.js';
@@ -13,39 +13,48 @@ import { Log } from '../parts/log.js';
 import { SomeUndone } from '../parts/source.js';
 import { List, QueryInput, useList } from '../parts/table.js';
 import { StoredData } from '../parts/volumes.js';
-import { restart, scale } from '../service/operations.js';
+import { detailsPath, restart, scale } from '../service/operations.js';
 import { InstancesInput } from '../service/scaling.js';
 
 /** A service stops failing with time, which the stream does not report. */
 const every = page => (page?.statuses.failing ? 15000 : 300000);
 
-/** Goes on after a failure, and then reports all of them. */
+/** Goes on after a failure, and then reports all of them. Its status is 409 if other deployments are all that is in the way. */
 async function forEach(services, operation) {
   const failures = [];
-  for (const service of services) {
-    await operation(service).catch(error => failures.push({ path: service.id, text: error.message }));
+  for (const { id } of services) {
+    await get(detailsPath(id)).then(operation).catch(error => {
+      const locked = error.status === 409 && Boolean(error.data?.deployments);
+      failures.push({ path: id, locked, text: locked ? 'A deployment is changing it together with other services.' : error.message });
+    });
   }
   if (failures.length) {
-    throw new ApiError(0, `${failures.length} of ${count(services.length, 'service')} could not be changed:`, failures);
+    throw new ApiError(failures.every(one => one.locked) ? 409 : 0,
+      `${failures.length} of ${count(services.length, 'service')} could not be changed:`, failures);
   }
 }
 
 function Selected({ services, onDone }) {
   const name = count(services.length, 'service');
-  const all = operation => values => forEach(services, service => operation(service, values)).then(onDone);
+  const refused = useRef([]); // a forced attempt leaves out what the first one has changed
+  const all = operation => values => forEach(values.force ? refused.current : services, service => operation(service, values))
+    .then(onDone, error => {
+      refused.current = error.details.map(one => ({ id: one.path }));
+      throw error;
+    });
   const ids = html`<p><${Folded} text=${services.map(service => service.id).join(', ')} /></p>`;
   const undone = html`<${SomeUndone} ids=${services.map(service => service.id)} />`;
   return html`
     <span class="row">
       <b>${name}:</b>
-      <${Action} label="Scale" title="Scale ${name}" done="Scaling ${name}."
-        run=${all((service, values) => scale(service, Number(values.instances)))}>
+      <${Action} label="Scale" title="Scale ${name}" forcible done="Scaling ${name}."
+        run=${all((service, values) => scale(service, Number(values.instances), values.force))}>
         ${ids}<${InstancesInput} services=${services} label="Instances of each" />${undone}
       <//>
-      <${Action} label="Restart" title="Restart ${name}" done="Restarting ${name}."
-        run=${all(service => restart(service))}>${ids}<//>
-      <${Action} label="Stop" title="Stop ${name}" kind="danger" done="Stopping ${name}."
-        run=${all(service => scale(service, 0))}>${ids}${undone}<//>
+      <${Action} label="Restart" title="Restart ${name}" forcible done="Restarting ${name}."
+        run=${all((service, values) => restart(service, values.force))}>${ids}<//>
+      <${Action} label="Stop" title="Stop ${name}" kind="danger" forcible done="Stopping ${name}."
+        run=${all((service, values) => scale(service, 0, values.force))}>${ids}${undone}<//>
     </span>`;
 }
 

@@ -14,18 +14,22 @@ export const filePath = ({ agent, framework, task }, verb, name, more = {}) => w
   `/agent/${encodeURIComponent(agent)}/files/${verb}`,
   { path: task === undefined ? '/slave/log' : `/framework/${framework}/executor/${task}/latest${name && `/${name}`}`, ...more });
 
-export function Files({ task, folder = '', tools }) {
+/** @param volumes the paths in the sandbox that link to volumes, whose files are not served */
+export function Files({ task, folder = '', tools, volumes = [] }) {
   const names = folder.split('/').filter(Boolean);
   const isFolder = entry => entry.mode.startsWith('d');
+  const nameOf = entry => entry.path.split('/').at(-1);
+  const isVolume = entry => entry.mode.startsWith('l') && volumes.includes([...names, nameOf(entry)].join('/'));
   const link = entry => {
-    const name = entry.path.split('/').at(-1);
+    const name = nameOf(entry);
     const inside = [...names, name].join('/');
+    if (isVolume(entry)) return html`${name}/<small>A volume. The tab Terminal can show its files.</small>`;
     return isFolder(entry) ? html`<a href=${here({ folder: inside })}>${name}/</a>`
       : html`<a href=${filePath(task, 'download', inside)} download=${name}>${name}</a>`;
   };
   const columns = [
     { name: 'Name', cell: link },
-    { name: 'Size', numeric: true, cell: entry => !isFolder(entry) && bytes(entry.size) },
+    { name: 'Size', numeric: true, cell: entry => !isFolder(entry) && !isVolume(entry) && bytes(entry.size) },
     { name: 'Changed', numeric: true, cell: entry => html`<${Time} at=${new Date(entry.mtime * 1000).toISOString()} />` },
   ];
   return html`

@@ -1,6 +1,7 @@
 // The versions of a service: what differs between any two, and the way back to an earlier one.
 import { html } from 'htm/preact';
 import { useMemo } from 'preact/hooks';
+import { get } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { moment } from '../core/format.js';
 import { pretty } from '../core/json.js';
@@ -15,8 +16,18 @@ const useVersion = (service, version) => useData(version ? `${service.id} ${vers
   load: signal => definition(service, version, signal), once: true,
 });
 
-function VersionChoice({ label, name, all, value }) {
-  const text = (version, i) => `${moment(version)}${i === 0 ? ' (current)' : ''}`;
+/** The words for the versions of releases that did not go live, also for those that scaled them meanwhile. */
+function marksOf(id, all, releases) {
+  return Object.fromEntries(releases.filter(one => one.ended && one.state !== 'live').flatMap(release => {
+    const first = release.apps.find(app => app.id === id)?.version;
+    const during = all.filter(version => version >= first && version <= release.since);
+    const own = release.state === 'failed' ? during.slice(-1) : during.slice(1); // the newest is its rollback
+    return own.map(version => [version, release.problem?.kind === 'aborted' ? 'aborted' : 'failed']);
+  }));
+}
+
+function VersionChoice({ label, name, all, marks, value }) {
+  const text = (version, i) => [moment(version), i === 0 && '(current)', marks[version] && `(${marks[version]})`].filter(Boolean).join(' ');
   return html`
     <label class="field">
       <span>${label}</span>
@@ -43,9 +54,10 @@ function Restore({ service, spec, version }) {
     <//>`;
 }
 
-function Versions({ service, spec, all, query }) {
+function Versions({ service, spec, all, marks, query }) {
   const to = all.includes(query.to) ? query.to : all[0];
-  const from = all.includes(query.from) ? query.from : all[all.indexOf(to) + 1] ?? all[1];
+  const from = all.includes(query.from) ? query.from
+    : all.slice(all.indexOf(to) + 1).find(version => !marks[version]) ?? all[1];
   const [older, newer] = [useVersion(service, from), useVersion(service, to)];
   const text = useMemo(() => newer.data && pretty(newer.data), [newer.data]);
   const restore = older.data && from !== all[0] && may.change(service.id)
@@ -55,9 +67,10 @@ function Versions({ service, spec, all, query }) {
       ${all.length < 2 ? html`<${Empty}>It has only one version.<//>` : html`
         <div class="columns">
           <div class="field">
-            <${VersionChoice} label="From version" name="from" all=${all} value=${from} /><div class="toolbar">${restore}</div>
+            <${VersionChoice} label="From version" name="from" all=${all} marks=${marks} value=${from} />
+            <div class="toolbar">${restore}</div>
           </div>
-          <${VersionChoice} label="To version" name="to" all=${all} value=${to} />
+          <${VersionChoice} label="To version" name="to" all=${all} marks=${marks} value=${to} />
         </div>
         <${Loaded} state=${older.data ? newer : older}>
           ${() => html`<${Diff} before=${older.data} after=${newer.data} names=${['From', 'To']} />`}
@@ -70,9 +83,12 @@ function Versions({ service, spec, all, query }) {
 }
 
 export function Configuration({ service, spec, query }) {
-  const load = signal => versions(service, signal);
+  const load = async signal => {
+    const [all, { releases }] = await Promise.all([versions(service, signal), get('/slipway/v1/releases', signal)]);
+    return { all, marks: marksOf(service.id, all, releases) };
+  };
   return html`
-    <${Loaded} state=${useData(`${service.id} ${service.version}`, { load, once: true, keep: true })}>
-      ${all => html`<${Versions} service=${service} spec=${spec} all=${all} query=${query} />`}
+    <${Loaded} state=${useData(`versions ${service.id} ${service.version} ${service.release}`, { load, once: true, keep: true })}>
+      ${found => html`<${Versions} service=${service} spec=${spec} ...${found} query=${query} />`}
     <//>`;
 }

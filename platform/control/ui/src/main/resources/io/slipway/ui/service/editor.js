@@ -1,6 +1,6 @@
 // Creates and edits apps and pods, with the same form. Each change is a release, as that of `slipway deploy`.
 import { html } from 'htm/preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { ApiError, get } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { sentence } from '../core/format.js';
@@ -19,12 +19,12 @@ const isPod = spec => 'containers' in spec;
 
 const sections = isNew => spec => (isPod(spec) ? podSections : appSections)(spec, isNew);
 
-/** The answer of a dry run, and whether its instances find room. */
-async function dryRun(reading, headers, signal) {
-  const { data, warnings } = await release(reading, AS_DEFINED, { dryRun: 'true', force: 'true', headers, signal });
+/** The answer to a dry run of what Deploy would start, and whether its instances find room. */
+async function dryRun(reading, strategy, how) {
+  const { data, warnings } = await release(reading, strategy, { ...how, dryRun: 'true' });
   const verdict = html`
     <span>It is valid.</span>
-    <${Fits} of=${await forecast(reading.release.apps, signal)} />
+    <${Fits} of=${await forecast(reading.release.apps, how.signal)} />
     ${[warnings, ...data.warnings].filter(Boolean).map(text => html`<small class="wait">${sentence(text)}</small>`)}`;
   const changes = data.changes.map(one => (one.before ? { ...one, before: timeless(one.before), after: timeless(one.after) } : one));
   return { verdict, changes };
@@ -61,16 +61,16 @@ export function Page({ query }) {
     ${!may.develop() ? html`<${Note}>Your roles do not allow that. An admin can make you a developer.<//>` : html`
       <${Tabs} of=${tabs} current=${kind} label="Kind" />
       <${DocumentEditor} key=${kind} name="new ${kind}" start=${{ base }} sections=${sections(true)} label="Deploy"
-        trial=${(reading, signal) => dryRun(ofService(reading), NEW, signal)}
+        trial=${(reading, signal) => dryRun(ofService(reading), AS_DEFINED, { headers: NEW, signal })}
         save=${reading => deploy(ofService(reading), AS_DEFINED, { headers: NEW })} cancel=${links.group('/')} />`}`;
 }
 
 /** @param from an earlier version to begin with */
 export function Edit({ service, source, from }) {
   const opened = useMemo(() => service, []);
-  const [strategy, setStrategy] = useState(AS_DEFINED);
   const load = async signal => ({
     version: opened.version,
+    choices: AS_DEFINED,
     base: await definition(opened, opened.version, signal),
     document: from && withInstances(opened, await definition(opened, from, signal)),
   });
@@ -78,9 +78,11 @@ export function Edit({ service, source, from }) {
     const now = await get(detailsPath(service.id));
     return { version: now.version, base: await definition(now) };
   };
-  const trial = (reading, signal) => dryRun(ofService(reading, service.id), {}, signal);
-  const save = (reading, { version, force }) =>
-    deploy(ofService(reading, service.id), strategy, { force: forced(service, force), headers: { 'If-Match': `"${version}"` } });
+  // No force lets a release with steps replace a deployment, but a forced dry run would pass.
+  const trial = (reading, signal, choices) => dryRun(ofService(reading, service.id), choices,
+    { force: (choices.kind || reading.release.strategy) === 'rolling' ? forced(service) : 'false', signal });
+  const save = (reading, { version, choices, force }) =>
+    deploy(ofService(reading, service.id), choices, { force: forced(service, force), headers: { 'If-Match': `"${version}"` } });
   const name = `edit ${service.id} ${from ?? ''}`;
   return html`
     <${Heading} title="Edit ${service.id}" crumbs=${groupCrumbs(service.id)} />
@@ -93,7 +95,7 @@ export function Edit({ service, source, from }) {
         <//>`}
       <${DocumentEditor} name=${name} start=${start} sections=${sections(false)} label="Deploy" forcible
         trial=${trial} current=${current} cancel=${links.service(service.id)} save=${save}>
-        <${Strategy} how=${strategy} onChange=${setStrategy} />
+        ${(how, onChange) => html`<${Strategy} how=${how} onChange=${onChange} />`}
       <//>`}
     <//>`;
 }

@@ -118,12 +118,13 @@ export function Volumes({ service }) {
     { name: 'Actions', unnamed: true, cell: release },
   ];
   const list = useInstances(service);
-  if (!service.resident) return html`<${StoredData} app=${service.id} />`;
+  const key = [givenUp, service.version, service.status].join();
+  if (!service.resident) return html`<${StoredData} key=${key} app=${service.id} />`;
   return html`
     <${Card}>
       <${List} list=${list} label="Volumes" columns=${columns}
         none="It has no instances. Their volumes are kept until it is deleted with its data." />
       <small>To export, import or move one, see <code>slipway volume --help</code>.</small>
     <//>
-    <${StoredData} key=${givenUp} app=${service.id} />`;
+    <${StoredData} key=${key} app=${service.id} />`;
 }

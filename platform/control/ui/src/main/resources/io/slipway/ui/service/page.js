@@ -58,7 +58,8 @@ function Actions({ service, spec, source }) {
     ${instances > 0 && html`
       <${Action} label="Restart" title="Restart ${id}" forcible done="Restarting ${id}."
         run=${values => restart(service, values.force)}>
-        <p>${count(instances, 'instance')} will be replaced, as its upgrade strategy says.</p>
+        <p>${count(instances, 'instance')} will be replaced${service.held
+          ? '. The release keeps its versions and shares' : ', as its upgrade strategy says'}.</p>
       <//>`}
     ${stopped ? html`
       <${Action} key="resume" label="Resume" forcible done="Starting ${id}."

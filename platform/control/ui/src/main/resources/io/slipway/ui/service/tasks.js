@@ -41,12 +41,16 @@ export const LogsTab = ({ service, query }) => html`
     return html`<${Log} of=${chosen ?? { app: service.id }} names=${names} tools=${choice} />`;
   }}<//>`;
 
-export const FilesTab = ({ service, query }) => html`
+const volumePaths = spec => [...spec.container?.volumes ?? [], ...spec.containers?.flatMap(one => one.volumeMounts ?? []) ?? []]
+  .map(mount => (mount.containerPath ?? mount.mountPath).replace(/^\.\/|\/$/g, ''));
+
+export const FilesTab = ({ service, spec, query }) => html`
   <${WithTasks} service=${service}>${({ running, failed }) => {
     const all = [...running, ...failed];
     const chosen = all.find(one => one.task === query.task) ?? all[0];
     return !chosen ? html`<${Empty}>It has no task.<//>` : html`
-      <${Files} task=${chosen} folder=${query.folder} tools=${html`<${Choice} tasks=${all} value=${chosen.task} />`} />`;
+      <${Files} task=${chosen} folder=${query.folder} volumes=${volumePaths(spec)}
+        tools=${html`<${Choice} tasks=${all} value=${chosen.task} />`} />`;
   }}<//>`;
 
 export const TerminalTab = ({ service, query }) => html`
