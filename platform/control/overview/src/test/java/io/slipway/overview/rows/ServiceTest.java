@@ -84,6 +84,10 @@ class ServiceTest {
     }
 
     private ServiceStatus status(@Nullable ServiceStatus change, Instance... instances) {
+        return service(change, instances).status();
+    }
+
+    private Service service(@Nullable ServiceStatus change, Instance... instances) {
         SchedulerGateway unused = (SchedulerGateway) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {SchedulerGateway.class}, (self, method, arguments) -> {
                     throw new AssertionError("a status needs no master");
@@ -104,7 +108,7 @@ class ServiceTest {
                 null,
                 unused,
                 new SimulatedTime());
-        return Service.of(snapshot, APP, change, NOW).status();
+        return Service.of(snapshot, APP, change, NOW);
     }
 
     @Test
@@ -128,6 +132,8 @@ class ServiceTest {
 
         assertThat(status(null, STABLE, instance(Condition.STAGING, 1, null))).isEqualTo(ServiceStatus.FAILING);
         assertThat(status(null, STABLE, instance(Condition.RUNNING, 5, null))).isEqualTo(ServiceStatus.FAILING);
+        assertThat(service(null, STABLE, instance(Condition.RUNNING, 5, null)).ready())
+                .isOne();
         assertThat(status(null, STABLE, instance(Condition.RUNNING, 11, null))).isEqualTo(ServiceStatus.RUNNING);
     }
 

@@ -10,7 +10,6 @@ import io.slipway.marathonapi.UnreachableStrategy;
 import io.slipway.placement.DataAccess;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
-import io.slipway.runtime.skew.StoredTimes;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.DeploymentLifecycle;
@@ -18,6 +17,7 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.Action;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Handover;
+import io.slipway.scheduler.deployment.KeepRules;
 import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.deployment.ScaleRules;
@@ -59,9 +59,6 @@ import java.util.stream.Stream;
 public final class DeploymentReconciler {
     /** The label that sets the timeout of an app's deployments in seconds. */
     static final String TIMEOUT_LABEL = AppDefinition.DEPLOYMENT_TIMEOUT_LABEL;
-
-    /** How long a replacement without health checks runs before a restart of two versions goes on. */
-    private static final Duration RESTART_SETTLES = Duration.ofSeconds(5);
 
     private final SchedulerCore core;
     private final DecisionBuilder builder;
@@ -265,34 +262,13 @@ public final class DeploymentReconciler {
         schedule(missingOld > 0 ? split.old() : app, missingOld > 0 ? missingOld : missingNew);
     }
 
-    /**
-     * Stops surplus instances of one version, and those that are replaced: all on drained agents, and the sentenced ones
-     * one by one. Returns how many lack.
-     */
+    /** Stops the instances of one version that are not needed. Returns how many lack. */
     private int keep(RunSpec version, List<Instance> present, int wanted) {
         Set<InstanceId> sentenced =
                 core.deploymentOf(version.id()).map(Deployment::sentenced).orElse(Set.of());
-        Optional<Instance> restarted =
-                present.stream().filter(one -> sentenced.contains(one.id())).findFirst();
-        List<Instance> moving = present.stream()
-                .filter(one -> one.isMoving() || restarted.equals(Optional.of(one)))
-                .toList();
-        List<Instance> staying =
-                present.stream().filter(one -> !moving.contains(one)).toList();
-        Set<InstanceId> serving = serving(version, staying);
-        if (restarted.isPresent() && !version.hasHealthChecks()) {
-            staying.stream()
-                    .filter(one -> !StoredTimes.hasPassed(one.since(), RESTART_SETTLES, now))
-                    .forEach(one -> serving.remove(one.id()));
-        }
-        KillOrder.choose(version, staying, Set.of(), serving, staying.size() - wanted)
-                .forEach(instance -> dismiss(version, instance, "the release needs fewer instances of its version"));
-        KillOrder.choose(version, moving, Set.of(), Set.of(), Math.min(wanted, serving.size()) + moving.size() - wanted)
-                .forEach(instance -> dismiss(
-                        version,
-                        instance,
-                        instance.isMoving() ? "its agent is being drained" : "the app is restarted"));
-        return Math.max(0, wanted - staying.size());
+        KeepRules rules = KeepRules.of(version, present, wanted, sentenced, serving(version, present), now);
+        rules.stop().forEach((instance, reason) -> dismiss(version, instance, reason));
+        return rules.start();
     }
 
     /** Replaces lost instances of apps for which the running deployment currently has no action. */
