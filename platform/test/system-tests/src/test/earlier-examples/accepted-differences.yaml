@@ -16,3 +16,7 @@
     - '^- (exit: 0|out: |err: slipway: (warning: |the secret .* is needed))'
     - '^\+ (effect: |apps\[)'
   changelog: Without a terminal, no data, secret or node is deleted without `--yes`
+- cli: [old, new]
+  examples: "job add m .*--cron '0 3 13 "
+  facts: ['^[-+] ']
+  changelog: A schedule with two usual readings is refused

@@ -1,5 +1,6 @@
 package io.slipway.backups;
 
+import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.SealingKey;
 import io.slipway.backups.store.BackupLocation;
@@ -33,6 +34,11 @@ record ScheduleChange(
         if (old.isEmpty() && (to.isEmpty() || key.isEmpty())) {
             throw new BackupException("there is no schedule yet; the first one needs --to and --key-file");
         }
+        cron.filter(text -> !text.equals(old.map(BackupSchedule::cron).orElse("")))
+                .flatMap(CronExpression::withSeconds)
+                .ifPresent(readings -> {
+                    throw new BackupException("--cron " + readings);
+                });
         Retention retention = old.map(BackupSchedule::retention).orElse(DEFAULT_RETENTION);
         BackupSchedule schedule = new BackupSchedule(
                 location(old.map(BackupSchedule::location).orElse(NOWHERE)),

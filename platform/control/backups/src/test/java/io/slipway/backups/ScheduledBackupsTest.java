@@ -232,6 +232,7 @@ class ScheduledBackupsTest {
             {'keep':0} | --keep is 0
             {'keep':'many'} | keep
             {'cron':'0 0 30 2 *'} | 30
+            {'cron':'0 0 2 * * *'} | has two readings
             {'zone':'Mars'} | Mars
             {'key':'secret'} | public half
             {'to':'backups'} | absolute path

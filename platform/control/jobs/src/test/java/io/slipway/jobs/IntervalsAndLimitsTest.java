@@ -2,6 +2,7 @@ package io.slipway.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -72,6 +73,76 @@ class IntervalsAndLimitsTest {
                 .map(time -> time.replace("2026-01-01T", "").replace(":00:00.000Z", ""))
                 .sorted()
                 .collect(Collectors.joining(" "));
+    }
+
+    private List<String> intervals(String job) {
+        return tasks(job)
+                .map(task -> task.command().environment())
+                .map(env -> env.get(START).substring(8, 16) + " "
+                        + env.get("SLIPWAY_JOB_INTERVAL_END").substring(8, 16))
+                .toList();
+    }
+
+    /** Five hours have more times than are recorded. */
+    @ParameterizedTest
+    @CsvSource({"3, 01T00:04", "300, 01T05:01"})
+    void theRunAfterAnOutageCoversIt(int minutes, String end) {
+        post(
+                201,
+                "/v0/scheduled-jobs",
+                "{'id':'a'," + RUN + "},'schedules':[{'id':'at','cron':'* * * * *','missed':'SKIP'}]}");
+        jobs.pass(Duration.ofMinutes(1));
+        assertThat(intervals("a")).containsExactly("01T00:00 01T00:01");
+        finish("a");
+        jobs.failOver(Duration.ofMinutes(minutes));
+        jobs.pass(Duration.ofSeconds(10));
+        assertThat(intervals("a")).containsExactly("01T00:01 " + end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'schedules':[{'id':'at','cron':'0 * * * *','concurrencyPolicy':'FORBID'}]",
+                "'concurrencyPolicy':'FORBID','schedules':[{'id':'at','cron':'0 * * * *'}]"
+            })
+    void theRunAfterForbiddenOnesCoversThemOnce(String schedule) {
+        post(201, "/v0/scheduled-jobs", "{'id':'a'," + RUN + "}," + schedule + "}");
+        for (int hour = 1; hour <= 3; hour++) {
+            jobs.pass(Duration.ofHours(1));
+        }
+        for (String next : List.of("01T01:00 01T04:00", "01T04:00 01T05:00")) {
+            finish("a");
+            jobs.pass(Duration.ofHours(1));
+            assertThat(intervals("a")).containsExactly(next);
+        }
+    }
+
+    @Test
+    void aJobAfterAnotherCoversWhatItHasSkipped() {
+        pipeline("0 * * * *", "FORBID");
+        for (int hour = 1; hour <= 3; hour++) {
+            jobs.pass(Duration.ofHours(1));
+            finish("extract");
+        }
+        for (String next : List.of("01T01:00 01T04:00", "01T04:00 01T05:00")) {
+            finish("load");
+            jobs.pass(Duration.ofHours(1));
+            finish("extract");
+            assertThat(intervals("load")).containsExactly(next);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0 * * * *, 01T03:00", "30 2 * * *, 01T02:30"})
+    void aPauseOrOtherTimesLeaveNoGap(String cron, String end) {
+        pipeline("0 * * * *", "ALLOW");
+        jobs.pass(Duration.ofHours(1));
+        finish("extract");
+        jobs.send(200, "PUT", "/v1/jobs/extract/schedules/at", "{\"cron\":\"0 * * * *\",\"enabled\":false}");
+        jobs.pass(Duration.ofMinutes(80));
+        jobs.send(200, "PUT", "/v1/jobs/extract/schedules/at", "{\"cron\":\"" + cron + "\"}");
+        jobs.pass(Duration.ofMinutes(cron.startsWith("0") ? 41 : 11));
+        assertThat(intervals("extract")).containsExactly("01T01:00 " + end);
     }
 
     @Test

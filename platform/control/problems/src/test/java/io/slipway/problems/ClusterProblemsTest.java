@@ -2,6 +2,7 @@ package io.slipway.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.http.HttpHandler;
@@ -244,7 +245,7 @@ class ClusterProblemsTest {
         assertThat(after(60)).singleElement().matches(one -> !one.isCritical());
         jobs = jobs.apply(new JobsRecord.SchedulePut(
                 JOB,
-                JobJson.schedule(Json.parse("{\"cron\":\"0 3 * * *\"}"), "nightly")
+                JobJson.schedule(Json.parse("{\"cron\":\"0 3 * * *\"}"), "nightly", Set.of())
                         .schedule(),
                 time.now()));
         run("3", Run.Outcome.FAILED, "exit 2");

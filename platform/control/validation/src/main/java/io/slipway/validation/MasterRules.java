@@ -1,5 +1,7 @@
 package io.slipway.validation;
 
+import io.slipway.jobs.schedule.CronExpression;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.translation.Kind;
@@ -53,6 +55,11 @@ public final class MasterRules {
                                 .map(JobJson::write)
                                 .toList()
                                 .toString()));
+    }
+
+    /** Why the masters refuse a cron expression that begins with a second, or may. */
+    public static Optional<String> checkSeconds(String cron) {
+        return CronExpression.withSeconds(cron);
     }
 
     /** Those that the policy of a release breaks. */

@@ -51,6 +51,12 @@ final class JobOptions {
     private @Nullable String cron;
 
     @Option(
+            names = "--day-fields",
+            paramLabel = "RULE",
+            description = "If --cron has a day of month and a day of week: a day must match EITHER, as in Unix, or BOTH.")
+    private @Nullable String dayFields;
+
+    @Option(
             names = "--timezone",
             paramLabel = "ZONE",
             description = "Time zone of the schedule, such as Europe/Berlin. Default: UTC.")
@@ -100,7 +106,7 @@ final class JobOptions {
     }
 
     private boolean changesSchedule() {
-        return cron != null || timezone != null || overlap != null;
+        return cron != null || dayFields != null || timezone != null || overlap != null;
     }
 
     /** {@code job} with the options. */
@@ -151,11 +157,17 @@ final class JobOptions {
         Json schedule = schedules.isEmpty() ? Json.object().with("id", SCHEDULE) : schedules.get(0);
         if (schedules.isEmpty() && cron == null) {
             throw CommandException.usage(
-                    "--timezone and --overlap need a schedule; add --cron, such as --cron '30 2 * * *'."
+                    "--day-fields, --timezone and --overlap need a schedule; add --cron, such as --cron '30 2 * * *'."
                             + (overlap == null ? "" : " For other runs, use --concurrency."));
         }
         if (cron != null) {
             schedule = schedule.with("cron", cron);
+        }
+        if (dayFields != null) {
+            schedule = schedule.with("dayFields", dayFields);
+        } else if (cron != null && file == null) {
+            // The masters keep the earlier choice, unless it has never had an effect.
+            schedule = schedule.with("dayFields", Json.MISSING);
         }
         if (timezone != null) {
             schedule = schedule.with("timezone", timezone);

@@ -222,7 +222,7 @@ public final class Operations {
         List<Run> runs = new ArrayList<>();
         for (Instant time : times) {
             Run run = Runs.unscheduled(changes, job, Timekeeping.backfillId(time, request))
-                    .about(new Run.Interval(Timekeeping.nominal(chosen, time).before(), time), Map.of());
+                    .about(new Run.Interval(Intervals.nominal(chosen, time).before(), time), Map.of());
             runs.add(Runs.start(changes, run, Schedule.Overlap.QUEUE));
         }
         return runs;

@@ -56,7 +56,7 @@ public final class RestoredRuns {
                         passed.add(Run.created(
                                 job,
                                 Timekeeping.runId(schedule, time),
-                                Timekeeping.nominal(schedule, time),
+                                Intervals.nominal(schedule, time),
                                 changes.now(),
                                 null));
                     }
@@ -128,7 +128,7 @@ public final class RestoredRuns {
         Timetable timetable = entry.schedules().get(run.substring(0, Math.max(0, run.lastIndexOf('-'))));
         String time = task.command().environment().getOrDefault("SLIPWAY_JOB_NOMINAL", "");
         try {
-            return timetable == null ? null : Timekeeping.nominal(timetable.schedule(), Instant.parse(time));
+            return timetable == null ? null : Intervals.nominal(timetable.schedule(), Instant.parse(time));
         } catch (DateTimeParseException e) {
             return null; // the job has overwritten the variable
         }

@@ -69,7 +69,7 @@ final class Runs {
                     Run unused = start(
                             changes,
                             unscheduled(changes, child.job().id(), changes.newRunId())
-                                    .about(interval, Map.of()));
+                                    .about(interval == null ? null : Intervals.inherited(child, interval), Map.of()));
                 }
             }
         }

@@ -132,7 +132,7 @@ public final class Timekeeping {
                 // The clock was set back: this time had its run already.
                 changes.record(new JobsRecord.SchedulePut(job, schedule, one.nominal()));
             } else {
-                create(changes, job, id, schedule, one);
+                create(changes, job, id, timetable, one);
             }
         }
     }
@@ -150,15 +150,10 @@ public final class Timekeeping {
         return "backfill-" + request.toLowerCase(Locale.ROOT) + "-" + MINUTES.format(time);
     }
 
-    static Run.Nominal nominal(Schedule schedule, Instant time) {
-        Instant before = schedule.times().last(Instant.EPOCH, time.minusMillis(1), 1).stream()
-                .findFirst()
-                .orElse(time);
-        return new Run.Nominal(schedule.id(), time, before);
-    }
-
-    private static void create(Changes changes, String job, String id, Schedule schedule, DueRun due) {
-        Run run = Run.created(job, id, nominal(schedule, due.nominal()), changes.now(), null);
+    private static void create(Changes changes, String job, String id, Timetable timetable, DueRun due) {
+        Instant start = Intervals.start(changes.job(job).orElseThrow(), timetable, due);
+        Run run = Run.created(
+                job, id, new Run.Nominal(timetable.schedule().id(), due.nominal(), start), changes.now(), null);
         switch (due.action()) {
             case START -> Runs.start(changes, run);
             case WAIT -> Runs.start(changes, run, Schedule.Overlap.QUEUE);

@@ -1,5 +1,7 @@
 package io.slipway.jobs.definition;
 
+import io.slipway.jobs.schedule.CronExpression;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.jobs.schedule.CronExpression.DayFields;
@@ -52,6 +54,11 @@ public final class JobJson {
      * @throws ValidationFailure with all problems
      */
     public static Read job(JsonNode json, @Nullable String id) {
+        return job(json, id, Set.of());
+    }
+
+    /** @param endWithYear the cron expressions of which it is known that a sixth field is the year */
+    public static Read job(JsonNode json, @Nullable String id, Set<String> endWithYear) {
         Fields.Findings findings = new Fields.Findings();
         Fields fields = new Fields("Job", json, "", findings);
         String given = id(fields, id, "reports.daily");
@@ -79,7 +86,7 @@ public final class JobJson {
                 dependencies.stream().distinct().toList(),
                 RunReader.read(run == null ? Json.object().put("cmd", "true") : run, findings),
                 fields.choice("concurrencyPolicy", Schedule.Overlap.class));
-        List<Schedule> schedules = schedules(fields);
+        List<Schedule> schedules = schedules(fields, endWithYear);
         fields.done();
         check(findings.violations());
         findings.remarks().addAll(Warning.messages(LabelWarnings.of(JobApp.of(job))));
@@ -106,13 +113,13 @@ public final class JobJson {
         }
     }
 
-    private static List<Schedule> schedules(Fields fields) {
+    private static List<Schedule> schedules(Fields fields, Set<String> endWithYear) {
         List<Schedule> schedules = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         int i = 0;
         for (JsonNode json : fields.list("schedules")) {
             Fields inner = fields.inner("schedules(" + i++ + ")", json);
-            Schedule schedule = schedule(inner, null);
+            Schedule schedule = schedule(inner, null, endWithYear);
             if (schedule != null) {
                 schedules.add(schedule);
                 if (!ids.add(schedule.id())) {
@@ -129,9 +136,9 @@ public final class JobJson {
      * @param id the id in the path of the request, which the body may leave out; null for none
      * @throws ValidationFailure with all problems
      */
-    public static ReadSchedule schedule(JsonNode json, @Nullable String id) {
+    public static ReadSchedule schedule(JsonNode json, @Nullable String id, Set<String> endWithYear) {
         Fields.Findings findings = new Fields.Findings();
-        Schedule schedule = schedule(new Fields("Schedule", json, "", findings), id);
+        Schedule schedule = schedule(new Fields("Schedule", json, "", findings), id, endWithYear);
         check(findings.violations());
         if (schedule == null) {
             throw new IllegalStateException("a schedule without problems was not read");
@@ -139,10 +146,11 @@ public final class JobJson {
         return new ReadSchedule(schedule, findings.remarks());
     }
 
-    private static @Nullable Schedule schedule(Fields fields, @Nullable String id) {
+    private static @Nullable Schedule schedule(Fields fields, @Nullable String id, Set<String> endWithYear) {
         Schedule.Overlap overlap = fields.choice("concurrencyPolicy", Schedule.Overlap.class);
         Schedule.Missed missed = fields.choice("missed", Schedule.Missed.class);
         DayFields dayFields = fields.choice("dayFields", DayFields.EITHER);
+        JsonNode chosen = fields.get("dayFields");
         int deadline = fields.whole("startingDeadlineSeconds", Integer.MIN_VALUE);
         int jitter = fields.whole("jitterSeconds", 0);
         boolean enabled = fields.flag("enabled");
@@ -153,6 +161,17 @@ public final class JobJson {
         fields.done();
         if (given.isEmpty() || cron.isEmpty()) {
             return null; // reported already
+        }
+        Optional<String> unclear = endWithYear.contains(cron) ? Optional.empty() : CronExpression.withSeconds(cron);
+        if (unclear.isPresent()) {
+            fields.wrong("cron", unclear.get());
+            return null;
+        }
+        if ((chosen == null || "".equals(chosen.textValue())) && CronExpression.hasTwoMeanings(cron)) {
+            fields.wrong(
+                    "cron",
+                    "'" + cron + "' has two readings. In Unix it runs on days that match either day field: set"
+                            + " dayFields (--day-fields) to EITHER. In Metronome a day must match both: set it to BOTH");
         }
         try {
             return new Schedule(

@@ -1,5 +1,7 @@
 package io.slipway.jobs.http;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
@@ -8,7 +10,6 @@ import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.jobs.schedule.CronExpression.DayFields;
 import io.slipway.jobs.schedule.Schedule;
-import io.slipway.jobs.schedule.ScheduleException;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.Additions;
@@ -32,6 +33,7 @@ final class JobRequest {
     private final boolean forMetronome;
     private final boolean aware;
     private final List<String> remarks = new ArrayList<>();
+    private final Set<String> endWithYear = new HashSet<>();
 
     JobRequest(HttpRequest request) {
         this.body = ParsedBody.take(request, JsonNode.class, AppRequests::parse);
@@ -61,6 +63,7 @@ final class JobRequest {
                                 : before.schedules().get(schedule.path("id").asText()));
             }
         } else if (scheduled) {
+            body.path("schedules").forEach(schedule -> complete(schedule, null));
             remarks.add("schedules are ignored here; send the job to /v0/scheduled-jobs, or add them at"
                     + " /v1/jobs/<id>/schedules");
         }
@@ -71,7 +74,7 @@ final class JobRequest {
             keep(JobJson.write(before.job()), scheduled);
         }
         JobJson.Read read =
-                JobJson.job(body, before == null ? null : before.job().id());
+                JobJson.job(body, before == null ? null : before.job().id(), endWithYear);
         remarks.addAll(0, read.remarks());
         return read;
     }
@@ -119,7 +122,7 @@ final class JobRequest {
             preferId(before.schedule().id());
         }
         JobJson.ReadSchedule read =
-                JobJson.schedule(body, before == null ? null : before.schedule().id());
+                JobJson.schedule(body, before == null ? null : before.schedule().id(), endWithYear);
         remarks.addAll(0, read.remarks());
         return read.schedule();
     }
@@ -133,16 +136,25 @@ final class JobRequest {
                     .retain(Catalogue.names("Schedule", field -> field.isAdded() && !field.isChosen()))
                     .forEachEntry(schedule::putIfAbsent);
         }
+        String cron = schedule.path("cron").asText();
+        boolean stored = before != null && before.schedule().cron().equals(cron);
+        if (stored || !aware) {
+            endWithYear.add(cron);
+            CronExpression.withSeconds(cron)
+                    .filter(any -> !stored)
+                    .ifPresent(readings -> remarks.add("the last field is taken as the year, but " + readings));
+        }
         if (schedule.hasNonNull(DAY_FIELDS)
                 && !"".equals(schedule.get(DAY_FIELDS).textValue())) {
             return;
         }
-        String cron = schedule.path("cron").asText();
-        boolean matters = hasTwoMeanings(cron);
+        boolean matters = CronExpression.hasTwoMeanings(cron);
         DayFields meaning = aware ? DayFields.EITHER : DayFields.BOTH;
         // A stored value that never had an effect does not decide what a new expression means.
-        if (before != null && (!matters || hasTwoMeanings(before.schedule().cron()))) {
+        if (before != null && (!matters || CronExpression.hasTwoMeanings(before.schedule().cron()))) {
             meaning = before.schedule().dayFields();
+        } else if (aware && matters) {
+            return; // the reader asks for it
         }
         schedule.put(DAY_FIELDS, meaning.name());
         if (matters) {
@@ -150,14 +162,6 @@ final class JobRequest {
                     + (meaning == DayFields.BOTH
                             ? "both day fields, as in Metronome; dayFields EITHER changes that"
                             : "either day field, as in Unix; dayFields BOTH changes that"));
-        }
-    }
-
-    private static boolean hasTwoMeanings(String cron) {
-        try {
-            return CronExpression.parse(cron, DayFields.BOTH).hasTwoMeanings();
-        } catch (ScheduleException e) {
-            return false; // the reader reports it
         }
     }
 }

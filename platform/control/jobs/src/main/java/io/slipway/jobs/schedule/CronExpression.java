@@ -1,5 +1,8 @@
 package io.slipway.jobs.schedule;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.List;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -74,6 +77,54 @@ public final class CronExpression {
                             + " '30 2 * * 1-5', and possibly the year");
         }
         return new CronExpression(fields, dayFields);
+    }
+
+    /**
+     * Why a new expression with six fields is refused: it is valid with a second at its start, as in Spring and Quartz.
+     * Stored expressions and those of Metronome's clients end with the year.
+     */
+    public static Optional<String> withSeconds(String text) {
+        List<String> fields = List.of(text.strip().split("\\s+", -1));
+        if (fields.size() != 6) {
+            return Optional.empty();
+        }
+        String second = fields.get(0);
+        String rest = String.join(" ", fields.subList(1, 6));
+        // Seconds have the range of minutes.
+        if (read(second + " * * * *").isEmpty() || read(rest).isEmpty()) {
+            return Optional.empty();
+        }
+        String spring = "a second first, as in Spring, it means second " + second + ", " + inWords(fields.subList(1, 6))
+                + (second.matches("\\d+") ? ": write '" : ": nothing runs more than once a minute, so write '") + rest
+                + "'";
+        if (read(text).isEmpty()) {
+            return Optional.of("'" + text + "' has six fields, but schedules have no seconds. With " + spring);
+        }
+        String year = fields.get(5).matches("[*?]") ? "" : " " + fields.get(5).replaceAll("[*?]", "1970-2199");
+        return Optional.of("'" + text + "' has two readings. With " + spring + ". With a year last, as in Metronome, it"
+                + " means " + inWords(fields) + ": write '" + String.join(" ", fields.subList(0, 5)) + year + "'");
+    }
+
+    private static String inWords(List<String> fields) {
+        return IntStream.range(0, fields.size())
+                .filter(i -> i < 2 || !fields.get(i).matches("[*?]"))
+                .mapToObj(i -> fields.get(i).matches("[*?]")
+                        ? "every " + CronField.values()[i].title()
+                        : CronField.values()[i].title() + " " + fields.get(i))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Optional<CronExpression> read(String text) {
+        try {
+            return Optional.of(parse(text, DayFields.BOTH));
+        } catch (ScheduleException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the text is an expression that {@link #hasTwoMeanings()}. */
+    public static boolean hasTwoMeanings(String text) {
+        return read(text).filter(cron -> cron.hasTwoMeanings()).isPresent();
     }
 
     private static BitSet values(CronField field, String text) {

@@ -28,6 +28,10 @@ enum CronField {
         this.names = names;
     }
 
+    String title() {
+        return title;
+    }
+
     /** Adds the values of {@code part}, such as {@code 5}, {@code 1-5}, {@code *} or {@code 0-30/10}. */
     void read(String part, BitSet values) {
         int slash = part.indexOf('/');

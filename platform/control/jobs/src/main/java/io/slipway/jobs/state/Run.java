@@ -51,7 +51,7 @@ public record Run(
      *
      * @param schedule the id of the schedule
      * @param time the time according to the schedule
-     * @param before the nominal time before, where the interval that the run is about begins
+     * @param before where its interval begins: at the end of the last one that was not skipped
      */
     public record Nominal(String schedule, Instant time, Instant before) {}
 

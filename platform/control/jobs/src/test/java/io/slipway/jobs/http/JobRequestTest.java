@@ -2,6 +2,9 @@ package io.slipway.jobs.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
@@ -50,7 +53,7 @@ class JobRequestTest {
 
     @Test
     void aScheduleOfSlipwayKeepsItsMeaningAndAdditions() {
-        JsonNode made = send(SLIPWAY, "POST", SCHEDULES, MONTHLY.replace("}", ",'missed':'ALL','jitterSeconds':9}"));
+        JsonNode made = send(SLIPWAY, "POST", SCHEDULES, MONTHLY.replace("}", ",'dayFields':'EITHER','missed':'ALL','jitterSeconds':9}"));
         assertThat(made.path("dayFields").asText()).isEqualTo("EITHER");
         assertThat(send(DCOS, "PUT", SCHEDULES + "/monthly", MONTHLY)).isEqualTo(made);
         String job = "{'run':{'cmd':'true'},'schedules':[" + MONTHLY + "]}";
@@ -60,6 +63,32 @@ class JobRequestTest {
                         .at("/schedules/0/missed")
                         .asText())
                 .isEqualTo("LATEST");
+    }
+
+    private String refused(String method, String path, String body) {
+        HttpResponse.Full response = jobs.send(
+                HttpRequest.of(method, path, SLIPWAY, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        assertThat(response.status()).as(response.text()).isEqualTo(422);
+        return response.text();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0 0 2 * * *", "0 9 1-7 * 1"})
+    void twoReadingsAreRefusedUnlessTheyAreStoredOrOfMetronome(String cron) {
+        String schedule = "{'id':'at','cron':'" + cron + "'}";
+        String job = "{'id':'a','run':{'cmd':'true'},'schedules':[" + schedule + "]}";
+        assertThat(refused("POST", SCHEDULES, schedule)).contains("has two readings");
+        assertThat(refused("POST", "/v0/scheduled-jobs", job.replace("'a'", "'b'")))
+                .contains("/schedules(0)/cron", "has two readings");
+        send(SLIPWAY, "POST", SCHEDULES, "{'id':'at','cron':'0 2 * * *'}");
+        assertThat(refused("PUT", SCHEDULES + "/at", schedule)).contains("has two readings");
+        assertThat(refused("PUT", "/v0/scheduled-jobs/a", job)).contains("has two readings");
+
+        JsonNode stored = send(DCOS, "PUT", SCHEDULES + "/at", schedule);
+        assertThat(stored.path("nextRunAt").asText()).startsWith(cron.endsWith("*") ? "2026-01-02T00" : "2026-01-05T09");
+        jobs.failOver(Duration.ofSeconds(1));
+        assertThat(send(SLIPWAY, "PUT", "/v0/scheduled-jobs/a", job).at("/schedules/0"))
+                .isEqualTo(stored);
     }
 
     @Test

@@ -119,4 +119,22 @@ class CronExpressionTest {
     void sundayBeginsOrEndsARange(String range, String same) {
         assertThat(days("0 0 * * " + range, DayFields.BOTH, 8)).isEqualTo(days("0 0 * * " + same, DayFields.BOTH, 8));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            0 0 2 * * * | second 0, minute 0, hour 2: write '0 2 * * *' | minute 0, hour 0, day of month 2: write '0 0 2 * *'
+            0 15 10 ? * ? | write '15 10 ? * ?' | write '0 15 10 ? *'
+            */10 * * * * * | nothing runs more than once a minute | minute */10, every hour: write '*/10 * * * *'
+            0 0 2 * * */2 | write '0 2 * * */2' | write '0 0 2 * * 1970-2199/2'
+            0 30 2 * * MON-FRI | schedules have no seconds | day of week MON-FRI: write '30 2 * * MON-FRI'
+            """)
+    void saysHowToWriteEachReadingOfSixFields(String cron, String spring, String other) {
+        assertThat(CronExpression.withSeconds(cron).orElseThrow()).contains(spring, other);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0 2 * * *", "@daily", "0 0 2 * * 2030", "0 0 31 * * *", "0 0 2 * * 1970-2199/2", "x 0 2 * * *"})
+    void findsNoSecondsWhereNoneCanBe(String cron) {
+        assertThat(CronExpression.withSeconds(cron)).isEmpty();
+    }
 }

@@ -1,5 +1,6 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.validation.MasterRules;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.SealingKey;
@@ -46,6 +47,9 @@ final class BackupKind extends ObjectKind {
             throw object.wrong("backups have the key " + present.get("key").text("") + ", but 'keyFile' has "
                     + key.get() + "; name the right file, or run 'slipway backup schedule --change-key'");
         }
+        object.json().get("cron").text().flatMap(MasterRules::checkSeconds).ifPresent(readings -> {
+            throw object.wrong("cron " + readings);
+        });
         Json file = Defaults.added(object.json(), "DeclaredBackups");
         Json form = only(file, "cron", "timezone", "keep", "keepDays", "volumes", "s3Endpoint")
                 .with("to", file.get("to").text("").replaceFirst("(?<=.)/+$", ""))
