@@ -132,7 +132,7 @@ public final class Auth implements AutoCloseable {
                 tokens,
                 login,
                 audit,
-                new ReplicationLag(loop, directory::isLeading, config.awaited()));
+                new ReplicationLag(loop, directory::isLeading, config.awaited(), config.caughtUp()));
         AuthApi.Cluster cluster =
                 new AuthApi.Cluster(config.version(), config.address(), config.secure(), config.authority());
         this.singleSignOn = config.on()

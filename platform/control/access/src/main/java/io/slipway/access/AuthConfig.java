@@ -1,5 +1,6 @@
 package io.slipway.access;
 
+import java.util.concurrent.CompletableFuture;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.users.Directory;
 import io.slipway.access.visibility.Sights;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
  * @param passwordCost the bcrypt cost: a hash takes 2^cost rounds
  * @param paths the permission that each request at the front door needs; paths without an entry are for admins only
  * @param awaited why no master leads, while this master may not know all users and tokens; else empty
+ * @param caughtUp whether users and teams are complete; not while this master reads its log
  * @param sights the teams, and what they see of each other
  */
 public record AuthConfig(
@@ -36,6 +38,7 @@ public record AuthConfig(
         int passwordCost,
         PathTable paths,
         Supplier<Optional<String>> awaited,
+        Supplier<CompletableFuture<Boolean>> caughtUp,
         Sights sights) {
     /** How long a login is valid, as in DC/OS. */
     public static final Duration LOGIN = Duration.ofDays(5);
@@ -56,40 +59,41 @@ public record AuthConfig(
                 Passwords.COST,
                 new PathTable(List.of()),
                 Optional::empty,
+                () -> CompletableFuture.completedFuture(true),
                 Sights.NO_TEAMS);
     }
 
     /** A copy with a first admin. */
     public AuthConfig withFirst(Optional<Directory.First> admin) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, admin, authority, passwordCost, paths, awaited, sights);
+                on, secure, version, address, joinToken, admin, authority, passwordCost, paths, awaited, caughtUp, sights);
     }
 
     /** A copy with another bcrypt cost. */
     public AuthConfig withPasswordCost(int cost) {
-        return new AuthConfig(on, secure, version, address, joinToken, first, authority, cost, paths, awaited, sights);
+        return new AuthConfig(on, secure, version, address, joinToken, first, authority, cost, paths, awaited, caughtUp, sights);
     }
 
     /** A copy with the permissions that requests need. */
     public AuthConfig withPaths(PathTable table) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, passwordCost, table, awaited, sights);
+                on, secure, version, address, joinToken, first, authority, passwordCost, table, awaited, caughtUp, sights);
     }
 
     /** A copy for TLS. */
     public AuthConfig withTls(Supplier<Optional<String>> pem) {
-        return new AuthConfig(on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited, sights);
+        return new AuthConfig(on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited, caughtUp, sights);
     }
 
-    /** A copy that can tell whether a master leads. */
-    public AuthConfig withAwaited(Supplier<Optional<String>> leader) {
+    /** A copy that can tell whether a master leads, and whether this one has read its log. */
+    public AuthConfig withAwaited(Supplier<Optional<String>> leader, Supplier<CompletableFuture<Boolean>> complete) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, passwordCost, paths, leader, sights);
+                on, secure, version, address, joinToken, first, authority, passwordCost, paths, leader, complete, sights);
     }
 
     /** A copy that knows the teams. */
     public AuthConfig withSights(Sights other) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, passwordCost, paths, awaited, other);
+                on, secure, version, address, joinToken, first, authority, passwordCost, paths, awaited, caughtUp, other);
     }
 }

@@ -130,7 +130,7 @@ public final class TestDoor {
                 .withPasswordCost(CHEAP)
                 .withPaths(PATHS)
                 .withSights(new Sights(() -> teams, () -> policies))
-                .withAwaited(() -> awaited);
+                .withAwaited(() -> awaited, () -> CompletableFuture.completedFuture(true));
         auth = Auth.on(
                 crypto,
                 TestKeys::signing,

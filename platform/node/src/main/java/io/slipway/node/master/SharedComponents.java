@@ -184,7 +184,7 @@ record SharedComponents(
         return base.config()
                 .auth()
                 .withSights(sights)
-                .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
+                .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()), base.raft()::caughtUp)
                 .withPaths(Components.PATHS);
     }
 

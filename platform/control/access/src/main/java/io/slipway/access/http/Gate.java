@@ -35,7 +35,7 @@ import java.util.concurrent.CompletionStage;
  * <ul>
  *   <li>Without valid credentials the status is 401 with {@code WWW-Authenticate}; browsers get the login page.
  *   <li>Without permission it is 403. Any role learns that a route does not exist, without reaching its component.
- *   <li>While no master leads and the credentials cannot be checked, it is 503.
+ *   <li>While no master leads or this one reads its log, and the credentials cannot be checked, it is 503.
  *   <li>A request with a cookie that could change something must come from a page of this site.
  *   <li>Allowed requests are passed on with the token in {@code Authorization} and without the cookie, so that every
  *       master they are forwarded to applies the same rules.
@@ -105,9 +105,13 @@ public final class Gate implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> authorize(HttpRequest request, Match match, int attempts) {
+        CompletableFuture<Boolean> complete = lag.caughtUp().get();
         Caller caller = callers.of(request);
+        boolean certain = complete.getNow(false) && lag.caughtUp().get().getNow(false);
         if (caller instanceof Caller.Unknown unknown) {
-            return retryOrRefuse(request, match, unknown, attempts);
+            return certain || unknown.doubt() == Sessions.Doubt.NONE
+                    ? retryOrRefuse(request, match, unknown, attempts)
+                    : whenComplete(request, match, attempts);
         }
         Caller.Known known = (Caller.Known) caller;
         if (known.cookie() && !isFromOwnSite(request)) {
@@ -124,7 +128,9 @@ public final class Gate implements HttpHandler {
             if (missing.isPresent() && known.identity().mayView()) {
                 return done(missing.get());
             }
-            return refuse(request, known, verdict.status(), verdict.why());
+            return certain
+                    ? refuse(request, known, verdict.status(), verdict.why())
+                    : whenComplete(request, match, attempts);
         }
         HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
         Sight sight = callers.sights().of(known.identity());
@@ -138,6 +144,19 @@ public final class Gate implements HttpHandler {
         return new LimitedReads(callers.sights(), inside)
                 .handle(judged ? reviewed(passed, known) : passed, match, known.identity(), sight)
                 .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, match, sight)));
+    }
+
+    /** A refusal only counts with the users and roles of the whole log. */
+    private CompletionStage<HttpResponse> whenComplete(HttpRequest request, Match match, int attempts) {
+        return lag.caughtUp()
+                .get()
+                .thenCompose(complete -> complete
+                        ? lag.retry(() -> authorize(request, match, attempts))
+                        : done(lag.awaited()
+                                .get()
+                                .map(AuthError::noLeader)
+                                .orElseGet(AuthError::readsLog)
+                                .answer()));
     }
 
     /** Adds the check of the results of a change to the request. */

@@ -15,8 +15,10 @@ import java.util.function.Supplier;
  * @param loop schedules the retries; may be shared
  * @param leads whether this master leads, so that its state is always up to date
  * @param awaited why no master leads; empty while one does
+ * @param caughtUp whether it has read its log. It does that again after it has led, and meanwhile has the users and
+ *     roles of an earlier time
  */
-public record ReplicationLag(EventLoop loop, BooleanSupplier leads, Supplier<Optional<String>> awaited) {
+public record ReplicationLag(EventLoop loop, BooleanSupplier leads, Supplier<Optional<String>> awaited, Supplier<CompletableFuture<Boolean>> caughtUp) {
     static final int ATTEMPTS = 4;
 
     private static final Duration PAUSE = Duration.ofMillis(300);

@@ -84,6 +84,12 @@ public class AuthError extends HttpError {
                         + ". Try again in a moment");
     }
 
+    /** This master cannot check the credentials, because it is reading its log. */
+    public static AuthError readsLog() {
+        return new AuthError(
+                503, Code.ERR_NO_LEADER, "this master does not know all users and roles yet. Try again in a moment");
+    }
+
     /** The request is not valid. */
     public static AuthError invalid(String message) {
         return new AuthError(400, Code.ERR_INVALID_DATA, message);

@@ -2,6 +2,10 @@ package io.slipway.access.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.slipway.http.HttpError;
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
 import io.slipway.access.TestDoor;
 import io.slipway.access.TestKeys;
 import io.slipway.access.audit.Audit;
@@ -43,7 +47,8 @@ class ReplicationLagTest {
     private final Ids ids = new Ids(new Random(7));
     private final AuthCore core = new AuthCore();
     private final Passwords passwords = new Passwords(4);
-    private final ReplicationLag lag = new ReplicationLag(loop, () -> false, Optional::empty);
+    private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(true);
+    private final ReplicationLag lag = new ReplicationLag(loop, () -> false, Optional::empty, () -> caughtUp);
     private final Sessions sessions =
             new Sessions(core::accounts, new Tokens(), ids, loop.clock(), Duration.ofDays(5), groups -> List.of());
     private final Audit audit = new Audit((kind, fields) -> {}, TestDoor.PATHS);
@@ -116,6 +121,37 @@ class ReplicationLagTest {
         time.advance(Duration.ofSeconds(2));
         assertThat(refused.join().status()).isEqualTo(401);
         assertThat(ask("nonsense").join().status()).as("at once").isEqualTo(401);
+    }
+
+    @Test
+    void aMasterThatReadsItsLogAgainDeniesNoRole() {
+        User before = new User("ann", "", "", "", "stamp", time.now(), List.of());
+        String token = sessions.open(before, Instant.MAX).orElseThrow().text();
+        caughtUp = CompletableFuture.completedFuture(false);
+        assertThat(ask(token).join().status()).as("before the user's record").isEqualTo(503);
+        core.apply(new AuthRecord.UserSet(before));
+        HttpResponse early = ask(token).join();
+        assertThat(early.status()).as("before the role's record").isEqualTo(503);
+        assertThat(early.headers().first("Retry-After")).isPresent();
+
+        caughtUp = new CompletableFuture<>();
+        CompletableFuture<HttpResponse> waiting = ask(token);
+        core.apply(new AuthRecord.UserSet(before.withGrants(List.of(Grant.of(Role.ADMIN)))));
+        caughtUp.complete(true);
+        time.advance(MOMENT);
+        assertThat(waiting.join().status()).isEqualTo(200);
+
+        core.apply(new AuthRecord.UserSet(before));
+        assertThat(ask(token).join().status()).isEqualTo(403);
+    }
+
+    @Test
+    void aFailedLookUpDuringARequestIsRepeated() {
+        Requester gone = new Requester(Identity.node("agent"), Optional::empty);
+        assertThatThrownBy(gone::identity).isInstanceOfSatisfying(HttpError.class, error -> {
+            assertThat(error.status()).isEqualTo(503);
+            assertThat(error.answer().headers().first("Retry-After")).isPresent();
+        });
     }
 
     private CompletableFuture<HttpResponse> ask(String token) {
