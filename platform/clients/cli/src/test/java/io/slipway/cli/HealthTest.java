@@ -2,6 +2,10 @@ package io.slipway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Headers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,11 +62,47 @@ class HealthTest {
 
     @Test
     void warningsAreShownAndDoNotFail() {
-        door.on(REPORT, 200, report(0, "leads")).on(PROBLEMS, 200, problems("warning"));
+        door.on(REPORT, 200, report(0, "leads")).on(PROBLEMS, 200, problems("warning").replace("\"agent 10.0.0.2\"", ""));
         CommandRun run = CommandRun.of(door, "health");
 
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).contains("warning    shop.report");
+    }
+
+    private static HttpResponse stale(String body) {
+        return new HttpResponse.Full(
+                200, Headers.of("X-Slipway-Stale", "no leader"), body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void cutOff() {
+        door.on(REPORT, request -> stale(report(0, "follows")))
+                .on(PROBLEMS, request -> stale("{\"problems\":[],\"unchecked\":[\"everything\"]}"));
+    }
+
+    @Test
+    void whatWasNotCheckedIsNotFreeOfProblems() {
+        cutOff();
+        CommandRun run = CommandRun.of(door, "health");
+        assertThat(run.out()).contains("Problems     unknown", "Not checked  everything");
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(CommandRun.of(door, "health", "--json").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void asksTheOtherMastersIfOneIsCutOff() {
+        cutOff();
+        try (FakeDoor starting = new FakeDoor();
+                FakeDoor leader = new FakeDoor()) {
+            starting.on(REPORT, 503, "{}").on(PROBLEMS, 503, "{}");
+            leader.on(REPORT, 200, report(0, "leads")).on(PROBLEMS, 200, problems("critical"));
+            String two = door.url() + "," + starting.url();
+
+            CommandRun run = CommandRun.of(Map.of(), "", "health", "--url", two + "," + leader.url());
+            assertThat(run.out()).contains("shop.report: job-failed");
+            assertThat(run.err()).doesNotContain("out of date");
+            assertThat(CommandRun.of(Map.of(), "", "health", "--url", two).out())
+                    .contains("Problems     unknown");
+        }
     }
 
     private static String problems(String severity) {

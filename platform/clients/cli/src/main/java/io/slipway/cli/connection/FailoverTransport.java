@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Sends requests to any of the masters of a cluster. A request goes to the master that responded last, at first to a
  * ping. It goes to the next one if there is no connection, if the master knows no leader (503 with {@code Retry-After},
  * nothing was changed), or if a GET fails. A change that may have been carried out is not sent to another master.
- * Thread-safe.
+ * An answer from a master without a leader only counts if no other has a better one. Thread-safe.
  */
 public final class FailoverTransport implements HttpTransport {
     /** After so long the next master is asked too. */
@@ -28,8 +28,12 @@ public final class FailoverTransport implements HttpTransport {
 
     private static final long PING_LIMIT_MS = 10_000;
 
+    /** Masters that are down take seconds each, so only one in so many stale answers makes it ask the others. */
+    private static final int STALE_ANSWERS = 20;
+
     private final List<HttpTransport> masters;
     private final AtomicInteger last = new AtomicInteger(-1);
+    private final AtomicInteger stale = new AtomicInteger();
 
     /** @param masters at least one */
     public FailoverTransport(List<HttpTransport> masters) {
@@ -38,7 +42,32 @@ public final class FailoverTransport implements HttpTransport {
 
     @Override
     public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
-        return send(request, preferred(), masters.size());
+        return send(request, preferred(), masters.size())
+                .thenCompose(answer -> request.method().equals("GET")
+                                && isStale(answer)
+                                && stale.getAndIncrement() % STALE_ANSWERS == 0
+                        ? fresher(request, answer, last.get() + 1, masters.size() - 1)
+                        : CompletableFuture.completedFuture(answer));
+    }
+
+    private CompletableFuture<HttpResponse.Full> fresher(
+            HttpRequest request, HttpResponse.Full known, int next, int left) {
+        if (left == 0) {
+            return CompletableFuture.completedFuture(known);
+        }
+        int index = next % masters.size();
+        return masters.get(index).send(request).exceptionally(failure -> known).thenCompose(answer -> {
+            if (isStale(answer) || answer.status() >= 500) {
+                return fresher(request, known, index + 1, left - 1);
+            }
+            last.set(index);
+            stale.set(0);
+            return CompletableFuture.completedFuture(answer);
+        });
+    }
+
+    private static boolean isStale(HttpResponse answer) {
+        return answer.headers().first("X-Slipway-Stale").isPresent();
     }
 
     /** The index of the master to try first. Blocks the first time: one that hangs must not get a change. */

@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
         name = "health",
         description = "Shows the health of the nodes, and all problems with their cause and the next command.",
         footer = {
-            "%nExit codes: 0 nothing is wrong, or there are only warnings; 1 a critical problem or an unhealthy node.",
+            "%nExit codes: 0 nothing is wrong, or there are only warnings; 1 a critical problem, an unhealthy node,",
+            "or something could not be checked.",
             "With --production: 0 no gap is open; 1 at least one is.",
             "%nExamples:",
             "  slipway health",
@@ -84,6 +85,10 @@ public final class HealthCommand extends ApiCommand {
         }
         if (problems.critical() > 0) {
             throw new CommandException("the cluster has " + Format.count(problems.critical(), "critical problem"));
+        }
+        if (!problems.unchecked().isEmpty()) {
+            throw new CommandException("the health is not known. Not checked: "
+                    + String.join(", ", problems.unchecked()) + ". Try again, or ask another master with --url");
         }
     }
 

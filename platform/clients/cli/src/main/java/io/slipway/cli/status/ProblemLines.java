@@ -33,7 +33,7 @@ public record ProblemLines(ProblemReport report) {
         List<ProblemReport.Item> all = all();
         terminal.line("Problems     "
                 + (all.isEmpty()
-                        ? "none"
+                        ? (unchecked().isEmpty() ? "none" : "unknown")
                         : critical() + " critical, " + Format.count(all.size() - critical(), "warning")));
         all.stream().limit(limit).forEach(one -> {
             terminal.line((one.critical() ? "  critical   " : "  warning    ") + one.subject() + ": " + one.kind()
