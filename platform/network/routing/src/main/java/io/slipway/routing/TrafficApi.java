@@ -1,5 +1,6 @@
 package io.slipway.routing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
@@ -17,6 +18,8 @@ import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
+import io.slipway.runtime.health.AddressHolders;
+import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -66,15 +69,21 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
     /** In a large cluster each proxy reports less often, so that the leader gets about 500 reports per second. */
     private static final Duration PER_PROXY = Duration.ofMillis(2);
 
-    private record Wanted(Set<String> tasks) {}
+    /** @param rivals the hosts that have the load balancer's floating address, if there are several */
+    private record Wanted(
+            Set<String> tasks,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> rivals) {}
 
     private final Router router = ROUTES.router(this);
     private final Proxies proxies;
+    private final Clock clock;
+    private final AddressHolders holders = new AddressHolders(IDLE.plus(Proxies.SILENCE));
     private final Map<ProxyKind, LongPolls> waiting = new EnumMap<>(ProxyKind.class);
     private volatile boolean closed;
 
     /** Gives the reports to {@code proxies}. */
-    public TrafficApi(Proxies proxies) {
+    public TrafficApi(Proxies proxies, Clock clock) {
+        this.clock = clock;
         this.proxies = proxies;
         Stream.of(ProxyKind.values()).forEach(kind -> waiting.put(kind, new LongPolls()));
         proxies.onChange(kind -> waiting(kind).wake());
@@ -108,6 +117,8 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
         report.tasks().forEach(task -> all.put(task.task(), task.traffic()));
         Map<String, TaskTraffic> tasks = proxies.ledger().report(id, kind, all, proxies.wanted(kind));
         proxies.routes().add(kind == ProxyKind.EDGE ? report.routes() : List.of());
+        String floating = kind == ProxyKind.EDGE ? report.floating().orElse("") : "";
+        holders.hear(id, report.host(), report.holds().orElse(false) ? floating : "", clock.nanoTime());
         Duration pause = switch (proxies.report(id, report.host(), kind, tasks, report.about())) {
             case AWAITED -> AWAITED;
             case COUNTING -> COUNTING;
@@ -122,7 +133,8 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
             proxies.answers(id, Duration.ZERO);
             Set<String> next = new LinkedHashSet<>(proxies.wanted(kind));
             next.addAll(proxies.ledger().ask(id));
-            return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Wanted(next)));
+            return HttpResponse.json(
+                    200, JsonCodec.PLAIN.bytes(new Wanted(next, holders.rivals(floating, clock.nanoTime()))));
         });
     }
 

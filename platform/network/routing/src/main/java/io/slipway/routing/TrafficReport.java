@@ -20,12 +20,16 @@ import java.util.stream.Stream;
  *
  * @param kind load balancers leave it out
  * @param task that of the load balancer itself
+ * @param floating its floating address
+ * @param holds whether its host has that now
  */
 record TrafficReport(
         String id,
         String host,
         Optional<ProxyKind> kind,
         Optional<String> task,
+        Optional<String> floating,
+        Optional<Boolean> holds,
         @JsonSetter(contentNulls = Nulls.FAIL) List<OfTask> tasks,
         @JsonSetter(contentNulls = Nulls.FAIL) List<Refusal> refused,
         @JsonSetter(contentNulls = Nulls.FAIL) List<Proxies.Fault> faults,

@@ -12,6 +12,8 @@ import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TrafficApiTest {
     private final Proxies proxies = new Proxies(System::nanoTime);
-    private final TrafficApi api = new TrafficApi(proxies);
+    private final TrafficApi api = new TrafficApi(proxies, Clock.system());
 
     private static void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
@@ -68,7 +71,7 @@ class TrafficApiTest {
             asked.incrementAndGet();
             return answer;
         });
-        TrafficApi leader = new TrafficApi(known);
+        TrafficApi leader = new TrafficApi(known, Clock.system());
         FeedFollower reporter = TrafficReporter.start(source, () -> List.of(() -> new LoopbackTransport(leader)));
         try (reporter) {
             await(() -> asked.get() == 1);
@@ -99,5 +102,24 @@ class TrafficApiTest {
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(proxies.size()).isZero();
+    }
+
+    @Test
+    void tellsLoadBalancersThatTwoHaveTheirFloatingAddress() {
+        SimulatedTime time = new SimulatedTime();
+        TrafficApi leader = new TrafficApi(proxies, time.newLoop("leader").clock());
+        BiFunction<String, Boolean, String> report = (host, holds) -> new LoopbackTransport(leader)
+                .send(HttpRequest.json("POST", "/net/v1/traffic/balancer", """
+                        {"id":"%s","host":"%s","floating":"192.0.2.9","holds":%s}""".formatted(host, host, holds)))
+                .join()
+                .text();
+        proxies.watch("stops", List.of(new Watch("t", Set.of(ProxyKind.EDGE), 0, Watch.Purpose.DRAIN)));
+
+        assertThat(report.apply("a", true) + report.apply("b", true)).doesNotContain("rivals");
+        time.advance(Duration.ofSeconds(5));
+        assertThat(report.apply("a", true)).doesNotContain("rivals");
+        assertThat(List.of(report.apply("b", true), report.apply("c", false)))
+                .allMatch(answer -> answer.contains("\"rivals\":[\"a\",\"b\"]"));
+        assertThat(report.apply("b", false)).doesNotContain("rivals");
     }
 }

@@ -512,7 +512,8 @@ public final class Components {
     }
 
     private static Started traffic(Wiring.Context context) {
-        TrafficApi api = new TrafficApi(context.shared().scheduler().proxies());
+        TrafficApi api = new TrafficApi(
+                context.shared().scheduler().proxies(), context.base().process().clock());
         return Started.serving(api).withClose(api::close);
     }
 

@@ -42,6 +42,7 @@ class FloatingAddressSystemTest {
             anAddressInUseIsRefused();
             appsLearnTheAddressOfAClientOverIpv6();
             anUpdateAndADrainLoseNoRequest();
+            twoHoldersAreAProblem();
             fleet.masterNames().forEach(name -> network.host(name).powerOff());
             aPartitionHealsWithoutMasters();
             aSilentHaproxyGivesUpTheAddress();
@@ -120,6 +121,25 @@ class FloatingAddressSystemTest {
             System.out.println("An update and a drain: " + client);
         }
         appsLearnTheAddressOfAClientOverIpv6();
+    }
+
+    /** Each side still reaches the masters. */
+    private void twoHoldersAreAProblem() {
+        String alone = awaitHolder();
+        fleet.agentNames().stream().filter(other -> !other.equals(alone)).forEach(other -> network.cut(alone, other));
+        Await.despiteErrors("both holders in the list and in a problem", SOON, () -> {
+            String both = String.join(
+                    " and ", holders().stream().map(network::address).sorted().toList());
+            return holders().size() == 2
+                    && fleet.cli("edge", "list").out().contains(": on " + both)
+                    && fleet.cli("health").out().contains(both + " have the floating address");
+        });
+
+        network.heal();
+        Await.despiteErrors(
+                "one holder in the list",
+                SOON,
+                () -> fleet.cli("edge", "list").out().contains(": on " + network.address(awaitHolder()) + "\n"));
     }
 
     private void aPartitionHealsWithoutMasters() {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -239,8 +240,12 @@ final class Edge {
         certificates.problems(now).forEach(problem -> own.put(problem, new Fault(FaultCode.CERTIFICATE_FAILING, "")));
         own.putAll(ofAcme);
         boolean serves = state.serves();
+        Front front = ports.with(
+                present.stream().map(Certificate::file).toList(),
+                present.stream().flatMap(one -> one.names().stream()).collect(Collectors.toSet()),
+                thumbprint);
         try {
-            balancer.apply(ports.with(present.stream().map(Certificate::file).toList(), thumbprint), routes.all());
+            balancer.apply(front, routes.all());
             serves = true;
         } catch (IOException e) {
             own.put(
@@ -250,9 +255,8 @@ final class Edge {
         Stream.concat(routes.problems().stream(), own.keySet().stream())
                 .filter(problem -> !state.problems().contains(problem))
                 .forEach(problem -> LOG.warn("{}", problem));
-        // ACME reports its own failures, and a trusted proxy may end TLS.
-        if (thumbprint.isEmpty() && ports.settings().proxies().trusted().isEmpty()) {
-            own.putAll(redirectsWithoutCertificate(present));
+        if (thumbprint.isEmpty()) { // ACME reports its own failures
+            own.putAll(redirectsWithoutCertificate(front));
         }
         ownFaults = own;
         List<String> problems =
@@ -260,17 +264,16 @@ final class Edge {
         state = new State(serves, routes.all(), present, problems);
     }
 
-    private Map<String, Fault> redirectsWithoutCertificate(List<Certificate> present) {
+    private Map<String, Fault> redirectsWithoutCertificate(Front front) {
         Map<String, Fault> faults = new TreeMap<>();
         for (Route route : routes.all()) {
             String app = route.service().startsWith("/") ? route.service() : ""; // a deployment group has several
 
-            route.rules().stream()
-                    .filter(rule -> route.options().toHttps() && !rule.isPassedBy(routes.all()))
+            front.uncertified(route, routes.all()).stream()
                     .map(Route.Rule::host)
-                    .filter(host -> present.stream().noneMatch(one -> one.covers(host)))
                     .forEach(host -> faults.put(
-                            host + " redirects to HTTPS, but has no certificate; store one in edge's secrets below "
+                            "HTTPS is off for " + host
+                                    + ", which has no certificate; store one in edge's secrets below "
                                     + Certificates.FOLDER + ", or set its option tls.acme-directory",
                             new Fault(FaultCode.CERTIFICATE_MISSING, app, "", host)));
         }

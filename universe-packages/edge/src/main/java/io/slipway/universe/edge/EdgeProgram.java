@@ -95,6 +95,7 @@ public final class EdgeProgram {
             exit("there is no program " + program + " on this agent; install HAProxy 2.6 or later"
                     + " (apt-get, dnf or brew install haproxy), or change the option service.haproxy");
         }
+        HaproxyLocation.tooOld(program).ifPresent(EdgeProgram::exit);
         if (!Environment.dns().authority().isEmpty()) {
             SSLContext.setDefault(Acme.trusting(Environment.dns().authority()));
         }
@@ -209,7 +210,7 @@ public final class EdgeProgram {
             repeat("apps", this::followApps);
             repeat("tasks that hang", new HangProbes(edge)::round);
             repeat("reports of traffic", () -> {
-                reports.send();
+                reports.send(extras.floating());
                 return 0L;
             });
             repeat(

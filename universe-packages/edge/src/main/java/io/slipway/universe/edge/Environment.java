@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The options of the package and the facts about this task, from its variables. The schema has checked their form. */
@@ -59,6 +60,7 @@ final class Environment {
                 Integer.parseInt(get("EDGE_HTTP_PORT", "80")),
                 Integer.parseInt(get("EDGE_HTTPS_PORT", "443")),
                 List.of(),
+                Set.of(),
                 "",
                 Settings.read(Environment::get));
     }

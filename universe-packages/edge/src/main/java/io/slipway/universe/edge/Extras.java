@@ -7,6 +7,7 @@ import io.slipway.universe.edge.route.Fault;
 import io.slipway.universe.edge.tls.Lego;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,6 +40,15 @@ record Extras(Optional<FloatingAddress> floating, Optional<String> unfit, Lego l
     Map<String, Fault> faults() {
         Map<String, Fault> faults = obstacles();
         floating.flatMap(FloatingAddress::weakness).ifPresent(why -> faults.put(why, new Fault(FaultCode.OTHER, "")));
+        floating.ifPresent(address -> {
+            List<String> rivals = address.rivals();
+            if (!rivals.isEmpty()) {
+                faults.put(
+                        String.join(" and ", rivals) + " have the floating address "
+                                + address.addresses().get(0) + " at the same time; repair the network between them",
+                        new Fault(FaultCode.ADDRESS_FAILING, ""));
+            }
+        });
         return faults;
     }
 

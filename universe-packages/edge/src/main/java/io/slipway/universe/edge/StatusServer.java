@@ -89,7 +89,8 @@ final class StatusServer {
         Json floating = extras.floating()
                 .map(address -> Json.object()
                         .with("addresses", Json.texts(address.addresses()))
-                        .with("holder", address.holder().orElse("")))
+                        .with("holder", address.holder().orElse(""))
+                        .with("rivals", Json.texts(address.rivals())))
                 .orElse(Json.MISSING);
         return StatusPage.of(
                         Environment.get("HOST", ""),

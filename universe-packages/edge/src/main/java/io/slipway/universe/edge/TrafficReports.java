@@ -6,12 +6,14 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.codes.FaultCode;
 import io.slipway.runtime.time.Clock;
+import io.slipway.universe.edge.floating.FloatingAddress;
 import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.Routes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +40,8 @@ final class TrafficReports {
     }
 
     /** Sends one. The leader responds when the next is due. */
-    void send() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    void send(Optional<FloatingAddress> floating)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Map<String, Traffic> known = wanted.isEmpty() ? Map.of() : edge.traffic();
         edge.checkLog(Clock.system().now());
         Json report = Json.object()
@@ -62,6 +65,10 @@ final class TrafficReports {
                         Json.array(wanted.stream()
                                 .map(task -> json(task, known.getOrDefault(task, Traffic.NONE)))
                                 .toList()));
+        if (floating.isPresent()) {
+            report = report.with("floating", floating.get().addresses().get(0))
+                    .with("holds", floating.get().holds());
+        }
         HttpResponse.Full response = cluster.send(
                         HttpRequest.json("POST", "/net/v1/traffic/balancer", report.toString()))
                 .get(15, TimeUnit.SECONDS);
@@ -69,7 +76,10 @@ final class TrafficReports {
         if (response.status() != 200) {
             throw new IOException("the cluster has answered " + response.status());
         }
-        wanted = Json.parse(response.body()).get("tasks").texts();
+        Json answer = Json.parse(response.body());
+        wanted = answer.get("tasks").texts();
+        floating.ifPresent(
+                address -> address.takeRivals("leader", answer.get("rivals").texts()));
     }
 
     /** As the leader and the status page have them. */

@@ -44,6 +44,19 @@ class EdgeAccessTest extends EdgeFixture {
     }
 
     @Test
+    void asksForNoPasswordWhileItLacksTheCertificate() throws IOException, InterruptedException {
+        App web = app("/web", "VHOST=a;LOGIN=key;REDIRECT_TO_HTTPS=true", backend("web"));
+        grant(web, "", List.of("ann:sesame"), List.of());
+        route(web);
+
+        assertThat(List.of(get(http, "a", "/"), get(http, "a", "/", basic("ann:sesame"), "X-Forwarded-Proto: https")))
+                .allSatisfy(answer -> assertThat(answer)
+                        .startsWith("HTTP/1.1 503")
+                        .contains("no certificate")
+                        .doesNotContainIgnoringCase("www-authenticate"));
+    }
+
+    @Test
     void aLoginHoldsAtHostAndPortAndNeverReachesTheTask() throws IOException, InterruptedException {
         int port = Ports.free();
         App web = app("/web", "VHOST=a;LOGIN=key;PORT=" + port, backend("web"));

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,7 +64,7 @@ abstract class EdgeFixture {
 
     void configure(Map<String, String> variables) throws IOException, InterruptedException {
         edge = new Edge(
-                new Front("127.0.0.1", http, https, List.of(), "", Settings.read(variables::getOrDefault)),
+                new Front("127.0.0.1", http, https, List.of(), Set.of(), "", Settings.read(variables::getOrDefault)),
                 "external",
                 haproxy,
                 Map.of());
@@ -119,7 +120,7 @@ abstract class EdgeFixture {
 
     void route(App... apps) throws InterruptedException {
         edge.takeApps(List.of(apps), grants);
-        assertThat(edge.state().problems()).allMatch(problem -> problem.contains("redirects to HTTPS"));
+        assertThat(edge.state().problems()).allMatch(problem -> problem.contains("HTTPS is off"));
     }
 
     static String get(int port, String host, String path, String... headers) throws IOException {

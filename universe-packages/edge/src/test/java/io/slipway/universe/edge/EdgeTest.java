@@ -56,7 +56,9 @@ class EdgeTest extends EdgeFixture {
         assertThat(edge.traffic().get("/none").errors()).isEqualTo(1);
         assertThat(edge.traffic().get("/web").requests()).isZero();
         assertThat(get(http, "other.example", "/")).startsWith("HTTP/1.1 404");
-        assertThat(get(http, "safe.example", "/a?b")).contains("location: https://safe.example:" + https + "/a?b");
+        assertThat(get(http, "safe.example", "/a?b"))
+                .as("without a certificate")
+                .endsWith("safe /a?b [http]");
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -74,13 +75,48 @@ class EdgeTlsTest extends EdgeFixture {
     private int tlsBackend(HaProxy process, String pem, String hosts) throws IOException, InterruptedException {
         int port = Ports.free();
         Edge server = new Edge(
-                new Front("127.0.0.1", Ports.free(), port, List.of(), "", Settings.read((name, usual) -> usual)),
+                new Front(
+                        "127.0.0.1",
+                        Ports.free(),
+                        port,
+                        List.of(),
+                        Set.of(),
+                        "",
+                        Settings.read((name, usual) -> usual)),
                 "external",
                 process,
                 Map.of());
         server.takeCertificates(Map.of("own", pem), secrets, "", Map.of());
         server.takeApps(List.of(app("/inner", "VHOST=" + hosts, backend("passed"))), Grants.NONE);
         return port;
+    }
+
+    @Test
+    void redirectsOnlyTheHostsThatHaveACertificate() throws IOException, InterruptedException {
+        route(app(
+                "/safe",
+                "VHOST=a.example,b.example,c.wild.example,*.pr.example;REDIRECT_TO_HTTPS=true",
+                backend("safe")));
+        assertThat(get(http, "a.example", "/")).endsWith("safe / [http]");
+
+        edge.takeCertificates(
+                Map.of(
+                        "a",
+                        certificate("a.example"),
+                        "w",
+                        certificate("*.wild.example"),
+                        "p",
+                        certificate("7.pr.example")),
+                secrets,
+                "",
+                Map.of());
+
+        for (String host : List.of("a.example", "c.wild.example", "7.pr.example")) {
+            assertThat(get(http, host, "/a?b")).contains("location: https://" + host + ":" + https + "/a?b");
+        }
+        for (String host : List.of("b.example", "8.pr.example")) {
+            assertThat(get(http, host, "/")).endsWith("safe / [http]");
+        }
     }
 
     @Test

@@ -48,6 +48,7 @@ class LostBackendsTest extends EdgeFixture {
 
     @Test
     void countsWhatTheTasksOfEachRouteAnswerSinceTheLastReport() throws IOException, InterruptedException {
+        configure(Map.of("EDGE_TRUSTED_PROXIES", "127.0.0.9")); // which may have the certificate
         route(
                 app("/web", "VHOST=a", backend("web")),
                 app("/stuck", "VHOST=b", frozen().getAddress().getPort()),

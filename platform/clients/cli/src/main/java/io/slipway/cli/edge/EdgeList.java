@@ -53,7 +53,8 @@ final class EdgeList extends ApiCommand {
         }
         Json floating = status.get("floating");
         if (floating.isObject()) {
-            String holder = floating.get("holder").text("");
+            List<String> rivals = floating.get("rivals").texts();
+            String holder = rivals.isEmpty() ? floating.get("holder").text("") : String.join(" and ", rivals);
             terminal()
                     .line("Floating address "
                             + String.join(" and ", floating.get("addresses").texts()) + ": "

@@ -3,6 +3,7 @@ package io.slipway.universe.edge.floating;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.NetworkTransport;
+import io.slipway.runtime.health.AddressHolders;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import io.slipway.runtime.web.ServiceLogin;
@@ -15,9 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +41,9 @@ public final class FloatingAddress {
     /** Of the hosts that keepalived sends to. Former ones stay: one that was cut off may still have the address. */
     private static final int PEERS_MAX = 64;
 
+    /** Longer than the leader takes to answer a report. */
+    private static final Duration NAMED = Duration.ofSeconds(8);
+
     /** A host that has given up the address waits this long for another to have it. */
     private static final Duration TAKEOVER = Duration.ofSeconds(5);
 
@@ -49,6 +56,13 @@ public final class FloatingAddress {
 
     /** The latest last. Guarded by itself. */
     private final Set<String> hosts = new LinkedHashSet<>();
+
+    private final AddressHolders holders = new AddressHolders(TAKEOVER);
+
+    /** By who has named them: holders that do not reach each other learn of that from a third. */
+    private final Map<String, Named> named = new ConcurrentHashMap<>();
+
+    private record Named(List<String> rivals, long nanos) {}
 
     private volatile List<URI> instances = List.of();
     private volatile Optional<String> refusal = Optional.empty();
@@ -135,6 +149,29 @@ public final class FloatingAddress {
         return keepalived.holds()
                 ? Optional.of(link.own().get(0))
                 : lastHolder.filter(any -> Clock.system().nanoTime() - heldAt < TAKEOVER.toNanos());
+    }
+
+    /** Whether this host has the address. */
+    public boolean holds() {
+        return keepalived.holds();
+    }
+
+    /** Takes the hosts that another instance or the leader knows to have the address together. */
+    public void takeRivals(String witness, List<String> rivals) {
+        named.put(witness, new Named(rivals, Clock.system().nanoTime()));
+    }
+
+    /** The hosts that have the address, if there are several. */
+    public List<String> rivals() {
+        named.values().removeIf(one -> Clock.system().nanoTime() - one.nanos() > NAMED.toNanos());
+        return Stream.concat(heardRivals().stream(), named.values().stream().flatMap(one -> one.rivals().stream()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private List<String> heardRivals() {
+        return holders.rivals(link.addresses().get(0), Clock.system().nanoTime());
     }
 
     /** Runs one round, and returns the milliseconds until the next. */
@@ -264,7 +301,7 @@ public final class FloatingAddress {
     }
 
     private Greeting greeting(Phase phase) {
-        return new Greeting(link.addresses(), link.own(), phase, keepalived.peers());
+        return new Greeting(link.addresses(), link.own(), phase, keepalived.peers(), heardRivals());
     }
 
     private List<Greeting> greetAll() {
@@ -291,6 +328,12 @@ public final class FloatingAddress {
         other.filter(one -> one.phase() == Phase.HOLDING).ifPresent(one -> {
             heldAt = Clock.system().nanoTime();
             lastHolder = Optional.of(one.host());
+        });
+        // A successor waits outside on the host of a holder.
+        other.filter(one -> one.phase() != Phase.OUTSIDE).ifPresent(one -> {
+            String held = one.phase() == Phase.HOLDING ? one.addresses().get(0) : "";
+            holders.hear(one.host(), one.host(), held, Clock.system().nanoTime());
+            takeRivals(one.host(), one.rivals());
         });
         other.map(Greeting::host)
                 .filter(host -> !host.equals(link.own().get(0)))

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * @param addresses those that float together, IPv4 first
  * @param own its host's addresses in their network, in the same order
  * @param peers the hosts that its keepalived listens to; empty while it runs none
+ * @param rivals the hosts that have told it that they have the address, if there are several
  */
-record Greeting(List<String> addresses, List<String> own, Phase phase, List<String> peers) {
+record Greeting(List<String> addresses, List<String> own, Phase phase, List<String> peers, List<String> rivals) {
     /** What an instance has to do with the address. */
     enum Phase {
         /** Runs no keepalived. */
@@ -36,7 +37,8 @@ record Greeting(List<String> addresses, List<String> own, Phase phase, List<Stri
                     json.get("addresses").texts(),
                     json.get("own").texts(),
                     Phase.valueOf(json.get("phase").text("")),
-                    json.get("peers").texts());
+                    json.get("peers").texts(),
+                    json.get("rivals").texts());
             boolean plain = Stream.concat(read.addresses.stream(), read.own.stream())
                     .allMatch(one -> !one.contains("/") && IpNetworks.plain(one).isPresent());
             return Optional.of(read)
@@ -55,6 +57,7 @@ record Greeting(List<String> addresses, List<String> own, Phase phase, List<Stri
                 .with("own", Json.texts(own))
                 .with("phase", phase.name())
                 .with("peers", Json.texts(peers))
+                .with("rivals", Json.texts(rivals))
                 .toString();
     }
 

@@ -131,7 +131,7 @@ record Link(String device, List<String> addresses, List<String> own) {
     /** Tries both sides of a handover with an address for documentation, which no client uses. */
     void rehearse() throws IOException, InterruptedException {
         Link trial = new Link(device, List.of("192.0.2.255"), own.subList(0, 1));
-        Greeting former = new Greeting(trial.addresses, trial.own, Greeting.Phase.FINISHING, List.of());
+        Greeting former = new Greeting(trial.addresses, trial.own, Greeting.Phase.FINISHING, List.of(), List.of());
         try {
             trial.acceptSilently(true);
             trial.passOn(former, COMMAND);

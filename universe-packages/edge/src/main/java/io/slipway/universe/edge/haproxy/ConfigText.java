@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes the configuration of HAProxy 2.6 or later. Files are relative to its working folder. Pure. */
@@ -32,6 +33,8 @@ final class ConfigText {
     private static final int NOBODY = 65_534;
     private static final String OWN_TLS = JAIL + "/https.sock";
     private static final String IS_PASSED = "{ var(txn.passed) -m found }";
+
+    private static final String IS_UNCERTIFIED = "{ var(txn.uncertified) -m found }";
 
     private static final String HEAD = """
             global
@@ -66,7 +69,7 @@ final class ConfigText {
                 .collect(Collectors.groupingBy(Route::port, TreeMap::new, Collectors.toList()))
                 .forEach((port, versions) -> config.port(front, port, versions));
         for (Route route : routes) {
-            config.backend(front, route);
+            config.backend(front, route, routes);
             servers.apply(route).forEach(config::line);
         }
         return config.text.toString();
@@ -236,7 +239,7 @@ final class ConfigText {
                         : " verify none");
     }
 
-    private void backend(Front front, Route route) {
+    private void backend(Front front, Route route, List<Route> all) {
         Route.Options options = route.options();
         section("backend " + route.name());
         line(mode(route));
@@ -256,18 +259,34 @@ final class ConfigText {
             line(options.http() ? "http-request deny unless allowed" : "tcp-request content reject unless allowed");
         }
         if (options.http()) {
-            http(front, options);
+            http(front, options, front.uncertified(route, all));
         } else {
             line("no option abortonclose"); // clients of other protocols may close their side and still read
         }
     }
 
-    private void http(Front front, Route.Options options) {
+    /** Marks the requests for hosts without a certificate. A wildcard may have hosts with their own. */
+    private void uncertified(Front front, Route.Rule rule) {
+        line("http-request set-var(txn.uncertified) bool(true) if" + isHost(rule));
+        front.certified().stream()
+                .filter(name -> rule.isWildcard() && name.matches("[-a-z0-9_]+[.]" + Pattern.quote(rule.domain())))
+                .sorted()
+                .forEach(name ->
+                        line("http-request unset-var(txn.uncertified) if" + isHost(new Route.Rule(name, "", false))));
+    }
+
+    private void http(Front front, Route.Options options, List<Route.Rule> uncertified) {
         line("acl secure var(txn.proto) -m str https");
+        uncertified.forEach(rule -> uncertified(front, rule));
+        if (!uncertified.isEmpty() && options.login().isPresent()) {
+            line("http-request return status 503 content-type text/plain string \"This host needs a login, and has no"
+                    + " certificate for HTTPS yet.\\n\" if !secure " + IS_UNCERTIFIED);
+        }
         if (options.toHttps()) {
             line("http-request redirect code 301 location https://%[var(txn.host)]"
                     + (front.publicHttpsPort() == 443 ? "" : ":" + front.publicHttpsPort())
-                    + "%[pathq] if !secure { var(txn.host) -m found }");
+                    + "%[pathq] if !secure { var(txn.host) -m found }"
+                    + (uncertified.isEmpty() ? "" : " !" + IS_UNCERTIFIED));
         }
         options.login().ifPresent(this::login);
         line("http-request set-header X-Forwarded-For %[src]");

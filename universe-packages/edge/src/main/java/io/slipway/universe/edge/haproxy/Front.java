@@ -1,6 +1,8 @@
 package io.slipway.universe.edge.haproxy;
 
+import io.slipway.universe.edge.route.Route;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -8,10 +10,17 @@ import java.util.stream.Stream;
  *
  * @param address where it listens; {@code *} for all IPv4 addresses, and {@link #ALL} for those of IPv6 too
  * @param certificates the names of their files; without any the port for HTTPS stays closed
+ * @param certified the hosts in those certificates
  * @param thumbprint of the key of its ACME account; empty without one
  */
 public record Front(
-        String address, int httpPort, int httpsPort, List<String> certificates, String thumbprint, Settings settings) {
+        String address,
+        int httpPort,
+        int httpsPort,
+        List<String> certificates,
+        Set<String> certified,
+        String thumbprint,
+        Settings settings) {
     /** As an address. */
     public static final String ALL = "all";
 
@@ -29,8 +38,18 @@ public record Front(
     }
 
     /** With these certificates and this thumbprint. */
-    public Front with(List<String> files, String ofAccount) {
-        return new Front(address, httpPort, httpsPort, files, ofAccount, settings);
+    public Front with(List<String> files, Set<String> names, String ofAccount) {
+        return new Front(address, httpPort, httpsPort, files, names, ofAccount, settings);
+    }
+
+    /** The rules of a route that asks for HTTPS whose hosts nothing serves that way. A trusted proxy may end TLS. */
+    public List<Route.Rule> uncertified(Route route, List<Route> all) {
+        return route.rules().stream()
+                .filter(rule -> route.options().toHttps()
+                        && settings.proxies().trusted().isEmpty())
+                .filter(rule -> !certified.contains(rule.host()) && !certified.contains("*." + rule.domain()))
+                .filter(rule -> !rule.isPassedBy(all))
+                .toList();
     }
 
     /** Where clients are redirected to. */

@@ -132,7 +132,7 @@ public final class Acme {
             try {
                 secrets.put(
                         Certificates.FOLDER + "/" + wish.secret(),
-                        wish.byDns() ? lego.order(wish.name(), settings, pem(account)) : order(wish.name(), account));
+                        wish.byDns() ? orderByDns(wish.name(), account) : order(wish.name(), account));
                 attempts.put(wish.name(), new Attempt(now.plus(PAUSE), PAUSE, ""));
                 LOG.info("{} has a new certificate", wish.name());
                 return true;
@@ -141,6 +141,22 @@ public final class Acme {
             }
         }
         return false;
+    }
+
+    private Account register(KeyPair accountKey) throws AcmeException {
+        AccountBuilder builder = new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKey);
+        return (settings.email().isEmpty() ? builder : builder.addEmail(settings.email()))
+                .create(session(settings.directory(), Proxies.ofProcess()));
+    }
+
+    private String orderByDns(String name, KeyPair accountKey) throws IOException, InterruptedException {
+        return lego.order(name, settings, pem(accountKey), () -> {
+            try {
+                Account unused = register(accountKey);
+            } catch (AcmeException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        });
     }
 
     private static boolean has(Wish wish, List<Certificate> present, Instant now) {
@@ -187,10 +203,7 @@ public final class Acme {
     }
 
     private String order(String host, KeyPair accountKey) throws AcmeException, IOException, InterruptedException {
-        AccountBuilder builder = new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKey);
-        Account account = (settings.email().isEmpty() ? builder : builder.addEmail(settings.email()))
-                .create(session(settings.directory(), Proxies.ofProcess()));
-        Order order = account.newOrder().domain(host).create();
+        Order order = register(accountKey).newOrder().domain(host).create();
         for (Authorization authorization : order.getAuthorizations()) {
             if (authorization.getStatus() != Status.VALID) {
                 Http01Challenge challenge = authorization

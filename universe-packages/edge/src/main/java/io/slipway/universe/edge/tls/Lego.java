@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.tls;
 
+import io.slipway.client.json.Json;
 import io.slipway.runtime.files.FileTree;
 import io.slipway.universe.edge.Programs;
 import io.slipway.universe.edge.SecretFolder;
@@ -55,8 +56,14 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
         return Programs.find("lego").isEmpty() ? Optional.of(Programs.missing("lego", "lego")) : Optional.empty();
     }
 
+    /** Makes sure that the ACME server knows the account. */
+    interface Registration {
+        void run() throws IOException;
+    }
+
     /** Returns the chain and the key as PEM. */
-    String order(String name, Acme.Settings acme, String accountKey) throws IOException, InterruptedException {
+    String order(String name, Acme.Settings acme, String accountKey, Registration registration)
+            throws IOException, InterruptedException {
         Optional<String> lack = lack(acme);
         if (lack.isPresent()) {
             throw new IOException(lack.get());
@@ -67,10 +74,8 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
                                 + "; 'lego dnshelp -c " + settings.provider() + "' lists the variables")));
         Path folder = Files.createTempDirectory(parent, "lego");
         try {
-            Path keys = folder.resolve(Path.of(
-                    "accounts", URI.create(acme.directory()).getAuthority().replace(':', '_'), acme.email(), "keys"));
-            Files.writeString(Files.createDirectories(keys).resolve(acme.email() + ".key"), accountKey);
-            ProcessBuilder builder = new ProcessBuilder(command(name, acme, folder));
+            ProcessBuilder builder = new ProcessBuilder(
+                    prepare(Programs.find("lego").orElse("lego"), name, acme, accountKey, registration, folder));
             builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
             builder.environment().putAll(variables);
             if (!settings.authority().isEmpty()) {
@@ -87,9 +92,29 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
         }
     }
 
-    private List<String> command(String name, Acme.Settings acme, Path folder) {
-        List<String> command = new ArrayList<>(List.of(
-                Programs.find("lego").orElse("lego"),
+    /** Writes the account into the folder, and returns the command. Both differ between lego 4 and 5. */
+    List<String> prepare(
+            String program, String name, Acme.Settings acme, String accountKey, Registration registration, Path folder)
+            throws IOException, InterruptedException {
+        // Debian's build calls its version "dev". From 5 on, only commands have this option.
+        boolean four = Programs.run(new ProcessBuilder(program, "--help"), LIMIT)
+                .output()
+                .contains("--accept-tos");
+        Path account = folder.resolve(
+                Path.of("accounts", URI.create(acme.directory()).getAuthority().replace(':', '_'), acme.email()));
+        Path keys = Files.createDirectories(four ? account.resolve("keys") : account);
+        Files.writeString(keys.resolve(acme.email() + ".key"), accountKey);
+        if (!four) { // it replaces a key without this file, and only looks up the account of one with it
+            registration.run();
+            Files.writeString(
+                    account.resolve("account.json"),
+                    Json.object()
+                            .with("id", acme.email())
+                            .with("email", acme.email())
+                            .toString());
+        }
+        List<String> command = new ArrayList<>(four ? List.of(program) : List.of(program, "--log.level=error", "run"));
+        command.addAll(List.of(
                 "--accept-tos",
                 "--pem",
                 "--path=" + folder,
@@ -99,9 +124,11 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
                 "--domains=" + name));
         settings.resolvers().forEach(resolver -> command.add("--dns.resolvers=" + resolver));
         if (!settings.asksAuthorities()) {
-            command.add("--dns.disable-cp");
+            command.add(four ? "--dns.disable-cp" : "--dns.propagation.disable-ans");
         }
-        command.add("run");
+        if (four) {
+            command.add("run");
+        }
         return command;
     }
 

@@ -16,7 +16,7 @@ class ElectionTest {
     private final Election election = new Election(List.of(FOUR), HERE);
 
     private static List<Greeting> one(String host, Phase phase, String... peers) {
-        return List.of(new Greeting(List.of(FOUR), List.of(host), phase, List.of(peers)));
+        return List.of(new Greeting(List.of(FOUR), List.of(host), phase, List.of(peers), List.of()));
     }
 
     @Test

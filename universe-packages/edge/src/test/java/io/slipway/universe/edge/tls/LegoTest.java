@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,31 @@ class LegoTest {
                 .isFalse();
         assertThat(orders.faults()).isEmpty();
         assertThat(own).as("keys on the disk").isEmptyDirectory();
+    }
+
+    /** As its source has it: lego 5 has its options behind the command, and the key beside the account's file. */
+    @Test
+    void preparesAnOrderForLego5() throws IOException, InterruptedException {
+        Path program = Files.writeString(folder.resolve("lego"), "#!/bin/sh\necho 'GLOBAL OPTIONS: --log.level'\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        Lego lego = new Lego(new Lego.Settings("rfc2136", List.of("a.test"), List.of(), false, ""), folder, secrets);
+        AtomicBoolean registered = new AtomicBoolean();
+
+        List<String> command = lego.prepare(
+                program.toString(),
+                "a.test",
+                new Acme.Settings("https://localhost:1/dir", "ops@a.test"),
+                "key",
+                () -> registered.set(true),
+                folder);
+
+        assertThat(command)
+                .containsSubsequence("run", "--accept-tos", "--dns.propagation.disable-ans")
+                .doesNotContain("--dns.disable-cp");
+        assertThat(registered).isTrue();
+        Path account = folder.resolve("accounts/localhost_1/ops@a.test");
+        assertThat(account.resolve("ops@a.test.key")).hasContent("key");
+        assertThat(account.resolve("account.json")).content().contains("ops@a.test");
     }
 
     @Test
