@@ -8,6 +8,7 @@ import io.slipway.node.process.SystemdNotifier;
 import io.slipway.node.settings.AgentAddresses;
 import io.slipway.node.settings.UpSettings;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.files.UserHome;
 import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.time.Clock;
 import java.io.PrintWriter;
@@ -47,9 +48,9 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--home",
             paramLabel = "FOLDER",
-            defaultValue = "${env:SLIPWAY_HOME:-${sys:user.home}/.slipway}",
+            defaultValue = "${env:SLIPWAY_HOME}",
             description = "Folder for all data. Default: $SLIPWAY_HOME, else ~/.slipway.")
-    private Path home = Path.of("");
+    private @Nullable Path home;
 
     @Option(
             names = "--port",
@@ -132,7 +133,7 @@ final class UpCommand implements Callable<Integer> {
         PrintWriter err = command.commandLine().getErr();
         try {
             UpSettings settings = UpSettings.of(
-                            home, host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
+                            home(err), host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
                     .withAuth(auth)
                     .withExtraPorts(extraPorts)
                     .withJavaSource(javaSource)
@@ -149,6 +150,15 @@ final class UpCommand implements Callable<Integer> {
             err.println("slipway up: " + e.getMessage());
             return 1;
         }
+    }
+
+    private Path home(PrintWriter err) {
+        if (home != null) {
+            return home;
+        }
+        UserHome user = UserHome.of(System.getenv());
+        user.otherCluster().ifPresent(note -> err.println("slipway up: " + note));
+        return user.cluster();
     }
 
     private static int run(UpSettings settings, PrintWriter out, PrintWriter err) {

@@ -6,6 +6,7 @@ import io.slipway.artifacts.image.ImageName;
 import io.slipway.artifacts.image.RegistryLogin;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.runtime.files.UserHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,8 @@ record BundleImages(String platform, Path config) {
             throw CommandException.usage("--docker-config '" + config + "': there is no such file.");
         }
         return new BundleImages(
-                platform, config == null ? Path.of(System.getProperty("user.home"), ".docker", "config.json") : config);
+                platform,
+                config == null ? UserHome.of(System.getenv()).folder().resolve(".docker/config.json") : config);
     }
 
     ImageDownload.Order order(ImageName image, Context context) {

@@ -2,6 +2,7 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
+import io.slipway.runtime.files.UserHome;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,11 @@ final class StartOptions {
             return home.toAbsolutePath();
         }
         String set = context.environment().get("SLIPWAY_HOME");
-        return set == null || set.isEmpty()
-                ? Path.of(System.getProperty("user.home"), ".slipway")
-                : Path.of(set).toAbsolutePath();
+        if (set != null && !set.isEmpty()) {
+            return Path.of(set).toAbsolutePath();
+        }
+        UserHome user = UserHome.of(context.environment());
+        user.otherCluster().ifPresent(context.terminal()::note);
+        return user.cluster();
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.cli.packages;
 
+import io.slipway.runtime.files.UserHome;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ public final class DownloadFolders {
 
     /** The folder for downloads, unless an option sets another one. */
     public static Path cache() {
-        return Path.of(System.getProperty("user.home"), ".slipway", "cache");
+        return UserHome.of(System.getenv()).cluster().resolve("cache");
     }
 
     /** The distribution's folder with its own Maven artefacts; null if this is not a distribution. */
