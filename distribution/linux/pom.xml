@@ -108,9 +108,9 @@
                                 <require>gzip</require>
                                 <require>tar</require>
                             </requires>
-                            <afterInstallation>
-                                <file>${project.basedir}/control/postinst</file>
-                            </afterInstallation>
+                            <beforeInstallation>
+                                <file>${project.basedir}/control/preinst</file>
+                            </beforeInstallation>
                             <beforeRemoval>
                                 <file>${project.basedir}/control/prerm</file>
                             </beforeRemoval>

@@ -50,10 +50,11 @@ class InstallPackageTest {
             String reinstall = "sudo dpkg -i " + deb + " 2>&1\n";
 
             String said = host.ssh(set + "curl -fsSO $URL/" + deb + "; sudo apt-get install -y ./" + deb + "\n"
-                            + RUN_AN_APP + reinstall + "kill $up; wait; ls /usr/share/man/man1")
+                            + RUN_AN_APP + "if " + reinstall + "then exit 1; fi; kill $up; wait\n" + reinstall
+                            + "ls /usr/share/man/man1")
                     .orFail();
 
-            assertThat(said).contains("1/1", "<h1 id=\"download", "files that were just replaced", "slipway-up.1.gz");
+            assertThat(said).contains("1/1", "<h1 id=\"download", "files that would be replaced", "slipway-up.1.gz");
             host.root("mkdir /usr/lib/slipway/cds && touch /usr/lib/slipway/cds/lock && dpkg --purge slipway");
             assertThat(host.root("find /usr -name '*slipway*'")).isEmpty();
 
