@@ -89,6 +89,7 @@ public final class Postflight {
         if (answering.isEmpty()) {
             return List.copyOf(findings);
         }
+        inventory.mastersAddress().ifPresent(address -> checkAddress(answering.get(), address));
         SlipwayClient client = cluster.at(answering.get());
         List<Node> agents =
                 nodes.stream().filter(node -> node.spec().runsTasks()).toList();
@@ -240,6 +241,27 @@ public final class Postflight {
                             "running",
                             "check 'slipway app status " + id + "' and the sandbox of the task")));
         }
+    }
+
+    /** keepalived runs happily while its check of the master fails. It takes the address some seconds after its start. */
+    private void checkAddress(Node master, String address) {
+        String connect = "for try in $(seq 12); do timeout 2 bash -c ': >/dev/tcp/" + address + "/"
+                + inventory.ports().frontDoor() + "' && exit 0; sleep 2; done; exit 1";
+        boolean answers =
+                fleet
+                        .onAll(
+                                List.of(master.spec()),
+                                (spec, host) -> host.run(connect, HOST_LIMIT).ok())
+                        .values()
+                        .stream()
+                        .anyMatch(outcome -> outcome.value().orElse(false));
+        add(
+                answers,
+                master,
+                "masters-address",
+                answers ? "answers" : "no answer",
+                "a master at " + address,
+                "see 'journalctl -u slipway-address' on the masters");
     }
 
     private void checkPaths(NetworkPaths paths, List<Node> from) {

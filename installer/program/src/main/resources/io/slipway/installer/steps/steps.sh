@@ -255,17 +255,25 @@ make_registry() ( # PROXY_FILE: the package would start a registry of its own, a
 )
 
 has_haproxy() { command -v haproxy >/dev/null 2>&1 || [ -x "$R/usr/sbin/haproxy" ]; }
-look_haproxy() { if has_haproxy; then echo installed; else echo absent; fi; }
+old_haproxy() { # prints its version if edge cannot use that
+  { "$R/usr/sbin/haproxy" -v || haproxy -v; } 2>/dev/null | sed -En 's/^HA-?Proxy version (1\.[0-9]+|2\.[0-5])[^0-9].*/\1/p' | grep .
+}
+check_haproxy() {
+  old=$(old_haproxy) || return 0
+  echo "this host has HAProxy $old, but edge needs 2.6 or later; install that from haproxy.debian.net or HAProxy's own packages, or remove 'haproxy: true'" >&2
+  return 1
+}
+look_haproxy() { if has_haproxy && [ -z "$(old_haproxy)" ]; then echo installed; else echo absent; fi; }
 make_haproxy() ( # PROXY_FILE: edge runs the program itself
   if [ -f "$R$1" ]; then set -a; . "$R$1"; set +a; fi
-  has_haproxy && exit 0
+  if has_haproxy; then check_haproxy; exit; fi
   if command -v apt-get >/dev/null 2>&1; then
     systemctl mask haproxy.service && apt-get -q update &&
       DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 --no-remove install haproxy
   elif manager=$(command -v dnf || command -v yum); then
     "$manager" -y install haproxy
   fi </dev/null
-  has_haproxy && exit 0
+  if has_haproxy; then check_haproxy; exit; fi
   echo "cannot install haproxy from the packages of this system; install it yourself, or remove 'haproxy: true'" >&2
   exit 1
 )
@@ -283,8 +291,12 @@ install_packages() { # PACKAGE...: gives up soon on a host without a mirror
 # The floating address of the masters. Its unit starts and stops with the master's.
 address_unit=slipway-address.service
 address_config=/etc/slipway/address.conf
+selinux_stops_check() { # keepalived may otherwise not connect to the master, and would never take the address
+  getsebool keepalived_connect_any 2>/dev/null | grep -q 'off$'
+}
 look_address() {
   [ -f "$R$address_config" ] || { echo absent; return 0; }
+  if selinux_stops_check; then echo stopped; return 0; fi
   if systemctl is-active --quiet slipway-master.service && ! systemctl is-active --quiet $address_unit; then echo stopped; return 0; fi
   sed -n '1s/^# //p' "$R$address_config"
 }
@@ -318,6 +330,7 @@ make_address() ( # PROXY_FILE UNIT_BASE64 ADDRESS OWN MASTER... <BASE64
   fi
   user=$(address_user "$floating" "$device" "$@")
   [ -z "$user" ] || { echo "masters-address is $floating, which $user has; choose a free address" >&2; exit 1; }
+  ! selinux_stops_check || setsebool -P keepalived_connect_any on </dev/null || exit 1
   base64 -d | sed "s/@DEVICE@/$device/" | base64 | make_file $address_config root 644 &&
     printf %s "$unit" | make_file /etc/systemd/system/$address_unit root 644 &&
     systemctl daemon-reload && systemctl enable $address_unit || exit 1
@@ -432,14 +445,17 @@ log_of() { # UNIT SINCE: prints the last log lines of the daemon; only its error
 make_service() { # UNIT INPUTS
   started=none
   [ -f "$(started_of "$1")" ] && read -r started <"$(started_of "$1")"
-  systemctl daemon-reload && systemctl enable "$1" || return 1
+  systemctl daemon-reload && systemctl enable --quiet "$1" || return 1
   systemctl reset-failed "$1" 2>/dev/null
   if [ "$started" = "$2" ]; then way=start; else way=restart; fi
   begun=$(date +%s)
   if ! said=$(systemctl "$way" "$1" 2>&1); then
     # The daemon's log lines follow, so the hints of systemctl are not needed.
     printf '%s\n' "$said" | grep -v -e '^Job for .* failed because' -e '^See "systemctl status' >&2
-    echo "$1 does not start:" >&2
+    case $said in
+      *'a timeout was exceeded'*) echo "$1 has timed out while it started; if the host is busy, run the installer again:" ;;
+      *) echo "$1 does not start:" ;;
+    esac >&2
     log_of "$1" "$begun" >&2
     # A daemon exits with 2 if its settings are invalid. 78 distinguishes this from exit codes of other programs.
     [ "$(systemctl show -p ExecMainStatus --value "$1" 2>/dev/null)" = 2 ] && return 78
