@@ -2,10 +2,10 @@ package io.slipway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import io.slipway.http.HttpResponse;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +62,8 @@ class HealthTest {
 
     @Test
     void warningsAreShownAndDoNotFail() {
-        door.on(REPORT, 200, report(0, "leads")).on(PROBLEMS, 200, problems("warning").replace("\"agent 10.0.0.2\"", ""));
+        door.on(REPORT, 200, report(0, "leads"))
+                .on(PROBLEMS, 200, problems("warning").replace("\"agent 10.0.0.2\"", ""));
         CommandRun run = CommandRun.of(door, "health");
 
         assertThat(run.exitCode()).isZero();

@@ -1,6 +1,5 @@
 package io.slipway.access;
 
-import java.util.concurrent.CompletableFuture;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.users.Directory;
 import io.slipway.access.visibility.Sights;
@@ -9,6 +8,7 @@ import io.slipway.http.paths.PathTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -66,34 +66,80 @@ public record AuthConfig(
     /** A copy with a first admin. */
     public AuthConfig withFirst(Optional<Directory.First> admin) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, admin, authority, passwordCost, paths, awaited, caughtUp, sights);
+                on,
+                secure,
+                version,
+                address,
+                joinToken,
+                admin,
+                authority,
+                passwordCost,
+                paths,
+                awaited,
+                caughtUp,
+                sights);
     }
 
     /** A copy with another bcrypt cost. */
     public AuthConfig withPasswordCost(int cost) {
-        return new AuthConfig(on, secure, version, address, joinToken, first, authority, cost, paths, awaited, caughtUp, sights);
+        return new AuthConfig(
+                on, secure, version, address, joinToken, first, authority, cost, paths, awaited, caughtUp, sights);
     }
 
     /** A copy with the permissions that requests need. */
     public AuthConfig withPaths(PathTable table) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, passwordCost, table, awaited, caughtUp, sights);
+                on,
+                secure,
+                version,
+                address,
+                joinToken,
+                first,
+                authority,
+                passwordCost,
+                table,
+                awaited,
+                caughtUp,
+                sights);
     }
 
     /** A copy for TLS. */
     public AuthConfig withTls(Supplier<Optional<String>> pem) {
-        return new AuthConfig(on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited, caughtUp, sights);
+        return new AuthConfig(
+                on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited, caughtUp, sights);
     }
 
     /** A copy that can tell whether a master leads, and whether this one has read its log. */
     public AuthConfig withAwaited(Supplier<Optional<String>> leader, Supplier<CompletableFuture<Boolean>> complete) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, passwordCost, paths, leader, complete, sights);
+                on,
+                secure,
+                version,
+                address,
+                joinToken,
+                first,
+                authority,
+                passwordCost,
+                paths,
+                leader,
+                complete,
+                sights);
     }
 
     /** A copy that knows the teams. */
     public AuthConfig withSights(Sights other) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, passwordCost, paths, awaited, caughtUp, other);
+                on,
+                secure,
+                version,
+                address,
+                joinToken,
+                first,
+                authority,
+                passwordCost,
+                paths,
+                awaited,
+                caughtUp,
+                other);
     }
 }

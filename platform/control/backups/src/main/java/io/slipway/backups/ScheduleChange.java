@@ -1,10 +1,10 @@
 package io.slipway.backups;
 
-import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.SealingKey;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.Retention;
+import io.slipway.jobs.schedule.CronExpression;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,7 +2,6 @@ package io.slipway.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.http.HttpHandler;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

@@ -1,11 +1,10 @@
 package io.slipway.validation;
 
-import io.slipway.jobs.schedule.CronExpression;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.jobs.definition.JobJson;
+import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppSpecs;
@@ -23,6 +22,7 @@ import io.slipway.scheduler.http.UnsupportedPods;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rules by which masters refuse a definition. It runs their own readers, and needs no cluster. */

@@ -53,7 +53,8 @@ final class JobOptions {
     @Option(
             names = "--day-fields",
             paramLabel = "RULE",
-            description = "If --cron has a day of month and a day of week: a day must match EITHER, as in Unix, or BOTH.")
+            description =
+                    "If --cron has a day of month and a day of week: a day must match EITHER, as in Unix, or BOTH.")
     private @Nullable String dayFields;
 
     @Option(

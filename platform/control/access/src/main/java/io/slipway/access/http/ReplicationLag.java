@@ -18,7 +18,11 @@ import java.util.function.Supplier;
  * @param caughtUp whether it has read its log. It does that again after it has led, and meanwhile has the users and
  *     roles of an earlier time
  */
-public record ReplicationLag(EventLoop loop, BooleanSupplier leads, Supplier<Optional<String>> awaited, Supplier<CompletableFuture<Boolean>> caughtUp) {
+public record ReplicationLag(
+        EventLoop loop,
+        BooleanSupplier leads,
+        Supplier<Optional<String>> awaited,
+        Supplier<CompletableFuture<Boolean>> caughtUp) {
     static final int ATTEMPTS = 4;
 
     private static final Duration PAUSE = Duration.ofMillis(300);

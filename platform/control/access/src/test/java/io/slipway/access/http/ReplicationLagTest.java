@@ -1,17 +1,16 @@
 package io.slipway.access.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.slipway.http.HttpError;
-import io.slipway.access.permissions.Identity;
-import io.slipway.access.permissions.Requester;
+
 import io.slipway.access.TestDoor;
 import io.slipway.access.TestKeys;
 import io.slipway.access.audit.Audit;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
@@ -22,6 +21,7 @@ import io.slipway.access.users.SigningKey;
 import io.slipway.access.users.User;
 import io.slipway.access.visibility.Sights;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.runtime.id.Ids;

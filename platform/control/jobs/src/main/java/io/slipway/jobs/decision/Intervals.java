@@ -1,11 +1,11 @@
 package io.slipway.jobs.decision;
 
-import io.slipway.runtime.codes.FixedWording;
 import io.slipway.jobs.schedule.DueRun;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
+import io.slipway.runtime.codes.FixedWording;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -65,7 +65,9 @@ final class Intervals {
      */
     private static boolean isSkipped(Run run, boolean replaces) {
         Run.End end = run.end();
-        return end == null ? replaces && run.isWaiting() : end.outcome() == Run.Outcome.SKIPPED && !FixedWording.RESTORED.begins(end.reason());
+        return end == null
+                ? replaces && run.isWaiting()
+                : end.outcome() == Run.Outcome.SKIPPED && !FixedWording.RESTORED.begins(end.reason());
     }
 
     private static Stream<Run> runs(JobEntry entry) {

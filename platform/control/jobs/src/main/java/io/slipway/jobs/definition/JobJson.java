@@ -1,9 +1,8 @@
 package io.slipway.jobs.definition;
 
-import io.slipway.jobs.schedule.CronExpression;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.jobs.schedule.CronExpression.DayFields;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.jobs.schedule.ScheduleException;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

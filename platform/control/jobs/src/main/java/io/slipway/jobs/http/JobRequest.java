@@ -1,7 +1,5 @@
 package io.slipway.jobs.http;
 
-import java.util.HashSet;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
@@ -16,7 +14,9 @@ import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.catalogue.Catalogue;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,7 +151,8 @@ final class JobRequest {
         boolean matters = CronExpression.hasTwoMeanings(cron);
         DayFields meaning = aware ? DayFields.EITHER : DayFields.BOTH;
         // A stored value that never had an effect does not decide what a new expression means.
-        if (before != null && (!matters || CronExpression.hasTwoMeanings(before.schedule().cron()))) {
+        if (before != null
+                && (!matters || CronExpression.hasTwoMeanings(before.schedule().cron()))) {
             meaning = before.schedule().dayFields();
         } else if (aware && matters) {
             return; // the reader asks for it

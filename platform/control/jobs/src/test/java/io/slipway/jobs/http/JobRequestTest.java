@@ -2,9 +2,6 @@ package io.slipway.jobs.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
@@ -13,8 +10,11 @@ import io.slipway.jobs.JobsFixture;
 import io.slipway.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobRequestTest {
     private static final String SCHEDULES = "/v1/jobs/a/schedules";
@@ -53,7 +53,11 @@ class JobRequestTest {
 
     @Test
     void aScheduleOfSlipwayKeepsItsMeaningAndAdditions() {
-        JsonNode made = send(SLIPWAY, "POST", SCHEDULES, MONTHLY.replace("}", ",'dayFields':'EITHER','missed':'ALL','jitterSeconds':9}"));
+        JsonNode made = send(
+                SLIPWAY,
+                "POST",
+                SCHEDULES,
+                MONTHLY.replace("}", ",'dayFields':'EITHER','missed':'ALL','jitterSeconds':9}"));
         assertThat(made.path("dayFields").asText()).isEqualTo("EITHER");
         assertThat(send(DCOS, "PUT", SCHEDULES + "/monthly", MONTHLY)).isEqualTo(made);
         String job = "{'run':{'cmd':'true'},'schedules':[" + MONTHLY + "]}";
@@ -85,7 +89,8 @@ class JobRequestTest {
         assertThat(refused("PUT", "/v0/scheduled-jobs/a", job)).contains("has two readings");
 
         JsonNode stored = send(DCOS, "PUT", SCHEDULES + "/at", schedule);
-        assertThat(stored.path("nextRunAt").asText()).startsWith(cron.endsWith("*") ? "2026-01-02T00" : "2026-01-05T09");
+        assertThat(stored.path("nextRunAt").asText())
+                .startsWith(cron.endsWith("*") ? "2026-01-02T00" : "2026-01-05T09");
         jobs.failOver(Duration.ofSeconds(1));
         assertThat(send(SLIPWAY, "PUT", "/v0/scheduled-jobs/a", job).at("/schedules/0"))
                 .isEqualTo(stored);

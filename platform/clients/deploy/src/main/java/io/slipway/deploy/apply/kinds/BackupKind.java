@@ -1,12 +1,12 @@
 package io.slipway.deploy.apply.kinds;
 
-import io.slipway.validation.MasterRules;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.SealingKey;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
+import io.slipway.validation.MasterRules;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
