@@ -243,7 +243,7 @@ public final class Postflight {
         }
     }
 
-    /** keepalived runs happily while its check of the master fails. It takes the address some seconds after its start. */
+    /** keepalived also runs while its check of the master fails. It takes the address seconds after its start. */
     private void checkAddress(Node master, String address) {
         String connect = "for try in $(seq 12); do timeout 2 bash -c ': >/dev/tcp/" + address + "/"
                 + inventory.ports().frontDoor() + "' && exit 0; sleep 2; done; exit 1";

@@ -171,7 +171,7 @@ public final class JobJson {
             fields.wrong(
                     "cron",
                     "'" + cron + "' has two readings. In Unix it runs on days that match either day field: set"
-                            + " dayFields (--day-fields) to EITHER. In Metronome a day must match both: set it to BOTH");
+                            + " dayFields (--day-fields) to EITHER. In Metronome they must match both: set it to BOTH");
         }
         try {
             return new Schedule(
