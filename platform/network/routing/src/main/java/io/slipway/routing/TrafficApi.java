@@ -1,6 +1,5 @@
 package io.slipway.routing;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
@@ -28,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,9 +70,7 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
     private static final Duration PER_PROXY = Duration.ofMillis(2);
 
     /** @param rivals the hosts that have the load balancer's floating address, if there are several */
-    private record Wanted(
-            Set<String> tasks,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> rivals) {}
+    private record Wanted(Set<String> tasks, Optional<List<String>> rivals) {}
 
     private final Router router = ROUTES.router(this);
     private final Proxies proxies;
@@ -133,8 +131,9 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
             proxies.answers(id, Duration.ZERO);
             Set<String> next = new LinkedHashSet<>(proxies.wanted(kind));
             next.addAll(proxies.ledger().ask(id));
-            return HttpResponse.json(
-                    200, JsonCodec.PLAIN.bytes(new Wanted(next, holders.rivals(floating, clock.nanoTime()))));
+            Optional<List<String>> rivals =
+                    Optional.of(holders.rivals(floating, clock.nanoTime())).filter(hosts -> !hosts.isEmpty());
+            return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Wanted(next, rivals)));
         });
     }
 
