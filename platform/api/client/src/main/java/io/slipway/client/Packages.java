@@ -59,12 +59,20 @@ public final class Packages {
 
     /** The definition from which an app or group was installed. */
     public Json describeInstalled(String appId) {
+        return described(appId).get("package");
+    }
+
+    /** The options of an installed package, with their defaults. */
+    public Json resolvedOptions(String appId) {
+        return described(appId).get("resolvedOptions");
+    }
+
+    private Json described(String appId) {
         return api.post(
-                        "/cosmos/service/describe",
-                        MediaTypes.ofService("describe-request", 1),
-                        MediaTypes.ofService("describe-response", 1),
-                        Json.object().with("appId", appId))
-                .get("package");
+                "/cosmos/service/describe",
+                MediaTypes.ofService("describe-request", 1),
+                MediaTypes.ofService("describe-response", 1),
+                Json.object().with("appId", appId));
     }
 
     /** Updates an installed package. The response contains {@code marathonDeploymentId}. */

@@ -51,7 +51,7 @@ public final class AppRemove extends ChangeCommand {
             guard().wiping(known, List.of(known));
             consent.require(context(), () -> "Delete " + known + " with its data?", "nothing was deleted");
         }
-        report(
+        reportRemoval(
                 found.map(one -> one.remove(force, wipe)).orElseGet(() -> removeUndefined(known)),
                 List.of(known),
                 "Deleted " + found.map(Deployed::noun).orElse("app") + " " + known + (wipe ? " and its data" : ""));

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /** A command that changes apps or pods with a deployment, and can wait for its end. */
 public abstract class ChangeCommand extends ApiCommand {
-    @Option(names = "--wait", description = "Wait until the deployment has finished.")
+    @Option(names = "--wait", description = "Wait until the change is in effect, and fail if it is cancelled.")
     private boolean wait;
 
     @Option(
@@ -33,6 +33,18 @@ public abstract class ChangeCommand extends ApiCommand {
         if (wait) {
             new Rollout(context(), client()).await(change, apps, timeout);
         }
+        print(change, apps, what);
+    }
+
+    /** The same for a change that removes these apps or pods. */
+    protected final void reportRemoval(Change change, List<String> apps, String what) {
+        if (wait) {
+            new Rollout(context(), client()).awaitRemoval(change, apps, timeout);
+        }
+        print(change, apps, what);
+    }
+
+    private void print(Change change, List<String> apps, String what) {
         if (json()) {
             terminal()
                     .json(Json.object()

@@ -116,7 +116,9 @@ final class Installation {
 
     private List<App> pending(List<String> ids) {
         return ids.stream()
-                .flatMap(id -> client.apps().find(id).stream())
+                .map(id -> client.apps()
+                        .find(id)
+                        .orElseThrow(() -> new CommandException(id + " was removed before it was ready.")))
                 .filter(app -> !serves(app))
                 .toList();
     }

@@ -66,7 +66,7 @@ final class GroupRemove extends ChangeCommand {
         }
         Change change = client().groups().remove(group.id(), force, wipe);
         belongings.remove(secrets, terminal()::note);
-        report(
+        reportRemoval(
                 change,
                 members,
                 "Deleted group " + group.id()

@@ -1,5 +1,6 @@
 package io.slipway.cli.packages;
 
+import java.util.Optional;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -79,12 +80,14 @@ final class PackageInstall extends ApiCommand {
         PackageRemoval packageRemoval = new PackageRemoval(context(), client(), waitOptions.limit());
         Json installed = PackageErrors.explained(client(), name, () -> packageRemoval.install(order));
         String id = installed.get("appId").text("");
-        List<String> apps = id.isEmpty() ? List.of() : InstalledApps.of(client(), id);
+        Optional<InstalledApps> started =
+                id.isEmpty() ? Optional.empty() : Optional.of(InstalledApps.read(client(), id));
+        List<String> apps = started.map(InstalledApps::apps).orElse(List.of());
         OpenPackage.warning(name, options).ifPresent(warning -> context().warn(warning + "."));
         warnWithoutTokens(apps);
         checkJava(id, apps);
-        if (waitOptions.waits() && !id.isEmpty()) {
-            new Rollout(context(), client()).await(InstalledApps.deployment(client(), apps), apps, waitOptions.limit());
+        if (waitOptions.waits()) {
+            started.ifPresent(one -> one.await(context(), client(), waitOptions.limit()));
         }
         if (json()) {
             terminal().json(installed);

@@ -71,9 +71,9 @@ final class PackageUpdate extends ApiCommand {
         Optional<App> before = client().apps().find(id).filter(any -> name.equals("edge"));
         Json answer = PackageErrors.explained(client(), name, () -> update(installed));
         before.ifPresent(this::warnOfGap);
-        Change change = new Change(answer.get("marathonDeploymentId").text(""), "");
+        
         if (waitOptions.waits()) {
-            new Rollout(context(), client()).await(change, InstalledApps.of(client(), id), waitOptions.limit());
+            InstalledApps.read(client(), id).await(context(), client(), waitOptions.limit());
         }
         if (json()) {
             terminal().json(answer);

@@ -1,5 +1,6 @@
 package io.slipway.deploy.compose;
 
+import io.slipway.deploy.watch.Rollout;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -284,16 +285,8 @@ public final class ComposeDeployment {
     public void removeReplaced() {
         for (String id : translation.replaced()) {
             caller.note("removing " + id + ", whose data a new service takes over");
-            client.apps().remove(id, false, false);
-            new Poller(caller)
-                    .until(
-                            id + " to stop",
-                            Duration.ofMinutes(10),
-                            () -> client.deployments().list().stream()
-                                            .anyMatch(one -> one.affectedApps().contains(id))
-                                    ? Poller.Status.pending("its task is ending")
-                                    : Poller.Status.done(""),
-                            () -> "Its data is kept; deploy again.");
+            new Rollout(caller, client)
+                    .awaitRemoval(client.apps().remove(id, false, false), List.of(id), Duration.ofMinutes(10));
         }
     }
 

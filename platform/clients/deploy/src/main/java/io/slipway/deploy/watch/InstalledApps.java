@@ -1,5 +1,8 @@
 package io.slipway.deploy.watch;
 
+import io.slipway.client.ClientException;
+import java.time.Duration;
+import io.slipway.deploy.Caller;
 import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.SlipwayClient;
@@ -8,9 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The apps of an installed package: a single app, or those of a group. */
-public final class InstalledApps {
-    private InstalledApps() {}
+/**
+ * The apps of an installed package: a single app, or those of a group.
+ *
+ * @param id that of the package
+ * @param change their running deployment, if there is one, and their newest version
+ */
+public record InstalledApps(String id, List<String> apps, Change change) {
 
     /** Their ids; empty if there are none. */
     public static List<String> of(SlipwayClient client, String id) {
@@ -21,13 +28,37 @@ public final class InstalledApps {
         return client.groups().find(id).map(InstalledApps::ids).orElse(List.of());
     }
 
-    /** The running deployment of these apps; without an id if there is none. */
-    public static Change deployment(SlipwayClient client, List<String> apps) {
-        return apps.stream()
-                .flatMap(id -> client.apps().find(id).stream())
-                .flatMap(app -> app.deployments().stream().map(id -> new Change(id, app.version())))
-                .findFirst()
-                .orElse(new Change("", ""));
+    /** As they are now, which is right after a change. */
+    public static InstalledApps read(SlipwayClient client, String id) {
+        List<String> ids = of(client, id);
+        List<App> apps = ids.stream().flatMap(one -> client.apps().find(one).stream()).toList();
+        return new InstalledApps(
+                id,
+                ids,
+                new Change(
+                        apps.stream().flatMap(app -> app.deployments().stream()).findFirst().orElse(""),
+                        apps.stream().map(App::version).max(String::compareTo).orElse("")));
+    }
+
+    /** Returns when they are ready. Fails as {@link Rollout#await} does. */
+    public void await(Caller caller, SlipwayClient client, Duration limit) {
+        if (apps.isEmpty()) {
+            throw Outcome.gone(id);
+        }
+        new Rollout(caller, client).await(change, apps, used(client), limit);
+    }
+
+    /** The apps of the packages that it needs. They only explain a wait, so it must not fail for them. */
+    private List<String> used(SlipwayClient client) {
+        try {
+            return client.packages().resolvedOptions(id).fields().values().stream()
+                    .flatMap(section -> section.get("app").text().stream())
+                    .map(Apps::absolute)
+                    .filter(app -> app.matches("(/[a-z0-9][a-z0-9.-]*)+") && client.apps().find(app).isPresent())
+                    .toList();
+        } catch (ClientException e) {
+            return List.of();
+        }
     }
 
     private static List<String> ids(Json group) {

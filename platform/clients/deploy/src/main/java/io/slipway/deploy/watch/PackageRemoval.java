@@ -1,5 +1,7 @@
 package io.slipway.deploy.watch;
 
+import io.slipway.definitions.DeployException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.slipway.client.ClientException;
 import io.slipway.client.Packages;
 import io.slipway.client.SlipwayClient;
@@ -15,19 +17,24 @@ public record PackageRemoval(Caller caller, SlipwayClient client, Duration limit
 
     /** Waits until the tasks of the app or group {@code id} have stopped. */
     public void await(String id) {
+ AtomicBoolean wasGone = new AtomicBoolean();
         new Poller(caller)
                 .until(
                         id + " to stop",
                         limit,
-                        () -> ended(id)
+                        () -> ended(id, wasGone)
                                 ? Poller.Status.done("")
                                 : Poller.Status.pending("waiting for the tasks of " + id + " to stop"),
                         () -> "'slipway app tasks' shows what is still running.");
     }
 
-    private boolean ended(String id) {
-        return InstalledApps.of(client, id).isEmpty()
-                && client.deployments().list().stream()
+    /** A service that first has to release its resources keeps its app for a while. */
+    private boolean ended(String id, AtomicBoolean wasGone) {
+        boolean gone = InstalledApps.of(client, id).isEmpty();
+        if (wasGone.getAndSet(gone) && !gone) {
+            throw new DeployException(id + " is back: its removal was cancelled, or it was installed again.");
+        }
+        return gone && client.deployments().list().stream()
                         .flatMap(deployment -> deployment.affectedApps().stream())
                         .noneMatch(app -> app.equals(id) || app.startsWith(id + "/"));
     }

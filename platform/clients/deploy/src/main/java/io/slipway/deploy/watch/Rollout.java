@@ -1,5 +1,6 @@
 package io.slipway.deploy.watch;
 
+import java.util.stream.Stream;
 import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.Deployment;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Waits for the end of a deployment. */
+/** Waits until a change is in effect. The end of its deployment does not show that: it may have been cancelled. */
 public final class Rollout {
     private final Caller caller;
     private final SlipwayClient client;
@@ -29,25 +30,45 @@ public final class Rollout {
     }
 
     /**
-     * Returns when the deployment has finished and the apps are ready.
+     * Returns when the deployment has finished, and the apps run as the change has defined them and are ready.
      *
-     * @param apps the apps that it changes
-     * @throws DeployException with the reasons if it times out, or ends before the apps are ready
+     * @param apps the apps and pods that it changes
+     * @throws DeployException with the reasons if it times out, is undone, or ends before the apps are ready
      */
     public void await(Change change, List<String> apps, Duration limit) {
-        if (change.deploymentId().isEmpty()) {
-            return;
+        await(change, apps, List.of(), limit);
+    }
+
+    /** Returns when the deployment has finished, and these apps and pods are gone. */
+    public void awaitRemoval(Change change, List<String> apps, Duration limit) {
+        awaitEnd(change, apps, List.of(), limit);
+        for (String id : apps) {
+            if (Apps.findAppOrPod(client, id).isPresent()) {
+                throw new DeployException(id + " still exists: its removal was cancelled, or it was created again.");
+            }
         }
-        Obstacles report = new Obstacles(client, caller.clock().now());
+    }
+
+    private void awaitEnd(Change change, List<String> apps, List<String> used, Duration limit) {
+        String id = change.deploymentId();
+        List<String> shown = Stream.concat(apps.stream(), used.stream()).toList();
         new Poller(caller)
                 .until(
-                        "deployment " + change.deploymentId(),
+                        id.isEmpty() ? String.join(", ", apps) : "deployment " + id,
                         limit,
-                        () -> poll(change.deploymentId(), apps),
-                        () -> String.join("\n", obstacles(report, apps))
-                                + "\nIt is still running; cancel it with 'slipway deployment cancel "
-                                + change.deploymentId() + "'.");
+                        () -> poll(id, apps, used),
+                        () -> String.join("\n", obstacles(new Obstacles(client, caller.clock().now()), shown))
+                                + (id.isEmpty()
+                                        ? ""
+                                        : "\nIt is still running; cancel it with 'slipway deployment cancel " + id + "'."));
+    }
+
+    /** @param used other apps without which these cannot start; the progress says what is wrong with them */
+    void await(Change change, List<String> apps, List<String> used, Duration limit) {
+        awaitEnd(change, apps, used, limit);
+        apps.forEach(id -> new Outcome(client, change).require(id));
         apps.forEach(id -> awaitPlan(id, limit));
+        Obstacles report = new Obstacles(client, caller.clock().now());
         for (String id : apps) {
             Optional<App> app = client.apps().find(id);
             if (app.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
@@ -65,6 +86,8 @@ public final class Rollout {
             if (pod.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
                     .isPresent()) {
                 warnOfNodes(id, pod.get().behind());
+            } else if (app.isEmpty() && pod.isEmpty()) {
+                throw Outcome.gone(id);
             } else if (pod.isPresent() && pod.get().running() < pod.get().wanted()) {
                 throw new DeployException(
                         "the deployment of " + id + " ended before the pod was ready: " + summary(pod.get()));
@@ -105,14 +128,17 @@ public final class Rollout {
                                 + " 'slipway service " + id + " plan show update'.");
     }
 
-    private Poller.Status poll(String deploymentId, List<String> apps) {
+    private Poller.Status poll(String deploymentId, List<String> apps, List<String> used) {
         Optional<Deployment> deployment = client.deployments().find(deploymentId);
         if (deployment.isEmpty()) {
-            return Poller.Status.done("");
+            // A change that needs no deployment says nothing about what runs.
+            List<String> open = deploymentId.isEmpty() ? unready(apps) : List.of();
+            return new Poller.Status(open.isEmpty(), String.join("; ", open));
         }
         List<String> parts = new ArrayList<>();
         parts.add("step " + deployment.get().currentStep() + " of "
                 + deployment.get().totalSteps());
+        unready(used).forEach(state -> parts.add("needs " + state));
         for (String id : apps) {
             client.apps()
                     .find(id)
@@ -127,6 +153,14 @@ public final class Rollout {
                 .findFirst()
                 .ifPresent(reason -> parts.add("not ready: " + reason));
         return Poller.Status.pending(String.join("; ", parts));
+    }
+
+    private List<String> unready(List<String> ids) {
+        return ids.stream()
+                .flatMap(id -> Apps.findAppOrPod(client, id).stream())
+                .filter(app -> !app.ready() && !(isOnEveryNode(app.json()) && app.running() > 0))
+                .map(app -> app.id() + " " + Obstacles.summary(app) + obstacle(app))
+                .toList();
     }
 
     /** The field {@code reason} in the response to a readiness check. */

@@ -282,6 +282,11 @@ public final class Cluster {
         new Rollout(caller, client).await(change, apps, timeout());
     }
 
+    /** Returns when an app or pod is gone. */
+    void awaitRemoval(Change change, String id) {
+        new Rollout(caller, client).awaitRemoval(change, List.of(id), timeout());
+    }
+
     Duration timeout() {
         return releaser.terms().timeout();
     }

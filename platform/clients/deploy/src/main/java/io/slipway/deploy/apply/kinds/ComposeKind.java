@@ -197,7 +197,7 @@ final class ComposeKind extends ObjectKind {
     /** Other apps of its group stay. */
     @Override
     public void remove(String id, boolean wipe) {
-        services(id).forEach(app -> cluster.await(client.apps().remove(app, cluster.force(), false), List.of()));
+        services(id).forEach(app -> cluster.awaitRemoval(client.apps().remove(app, cluster.force(), false), app));
     }
 
     @Override

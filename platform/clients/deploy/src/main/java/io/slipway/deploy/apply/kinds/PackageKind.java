@@ -1,5 +1,7 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.deploy.watch.InstalledApps;
+import java.util.HashMap;
 import io.slipway.client.App;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
@@ -41,6 +43,8 @@ final class PackageKind extends ObjectKind {
     private final Function<Version, Json> descriptions =
             cluster.reads.by(one -> client.packages().describe(one.name, one.version));
     private final Function<Packages.Installation, Json> renderings = cluster.reads.by(client.packages()::render);
+
+    private final Map<String, InstalledApps> started = new HashMap<>();
 
     private record Version(String name, String version) {}
 
@@ -231,6 +235,7 @@ final class PackageKind extends ObjectKind {
                     .update(new Packages.Update(
                             id, version, replace ? withName(step) : step.after().get(OPTIONS), replace));
         }
+        started.put(id, InstalledApps.read(client, id));
         cluster.refresh();
         noteKept(step.object(), present(id));
     }
@@ -239,7 +244,11 @@ final class PackageKind extends ObjectKind {
     @Override
     public void apply(List<Step> steps, Consumer<Step> done) {
         super.apply(steps, done);
-        steps.forEach(step -> cluster.await(step.object().id()));
+        for (Step step : steps) {
+            Optional.ofNullable(started.remove(step.object().id()))
+                    .ifPresent(apps -> apps.await(cluster.caller, client, cluster.timeout()));
+        }
+        cluster.refresh();
     }
 
     /** A package finds those that it uses at its installation, by their names. */

@@ -364,9 +364,9 @@ final class WorkloadKind extends ObjectKind {
     @Override
     public void remove(String id, boolean wipe) {
         boolean pod = new App(present(id)).isPod();
-        cluster.await(
-                pod ? client.pods().remove(id, cluster.force()) : client.apps().remove(id, cluster.force(), false),
-                List.of());
+        cluster.awaitRemoval(
+ pod ? client.pods().remove(id, cluster.force()) : client.apps().remove(id, cluster.force(), false),
+ id);
     }
 
     @Override
