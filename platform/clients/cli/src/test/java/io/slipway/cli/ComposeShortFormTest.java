@@ -25,9 +25,10 @@ class ComposeShortFormTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        volums: ['data:/data']   | would lose that value
-        port: 80, host: [a.test] | would lose that value
-        storage: fast            | is not supported and has no effect
+        volums: ['data:/data']              | nearest supported name is 'volumes'
+        port: 80, host: [a.test]            | nearest supported name is 'hosts'
+        storage: fast                       | is unknown or not supported
+        upgradeStrategy: {minimumHealth: 1} | minimumHealth
         """)
     void aMisspeltFieldDropsNothingThatRuns(String fields, String said) {
         door.on("GET /v2/apps", 200, """
@@ -43,7 +44,7 @@ class ComposeShortFormTest {
                 "/g");
 
         assertThat(run.err()).contains("standard input:2", said);
-        assertThat(run.exitCode()).isEqualTo(said.contains("lose") ? 2 : 0);
+        assertThat(run.exitCode()).isEqualTo(2);
     }
 
     @Test
@@ -62,8 +63,8 @@ class ComposeShortFormTest {
         --host a.test | ports: ['222:22', '3000:3000']                              | HAPROXY_1_VHOST:a.test             | HAPROXY_1_PORT:3000
         --host a.test | ports: ['5230:5230']                                        | HAPROXY_0_PORT:0                   | warning
         --host a.test | ports: ['8080:8080'], x-slipway: {tls: true}                | HAPROXY_0_REDIRECT_TO_HTTPS:true   | warning
-        --host a.test | ports: ['3000:3000', '8080:8080']                           | --host has no effect: several      | a.test
-        --host a.test | expose: ['80']                                              | --host has no effect: no port      | a.test
+        --host a.test | ports: ['3000:3000', '8080:8080']                           | would have no effect: several      | a.test
+        --host a.test | expose: ['80']                                              | would have no effect: no port      | a.test
         --group /g    | ports: ['80:80'], x-slipway: {hosts: [b.test], tls: true}   | HAPROXY_0_VHOST:b.test             | warning
         --group /g    | x-slipway: {hosts: b.test, port: 9000}                      | containerPort:9000                 | warning
         --group /g    | ports: ['1:1', '2:2'], x-slipway: {hosts: b.test}           | c.yaml:2: the service has the ports | HAPROXY

@@ -201,7 +201,7 @@ class ComposeTest {
     }
 
     @Test
-    void aClusterWithLoginsGetsAWarningOfPasswordsInVariablesThatStrictAllows() {
+    void aClusterWithLoginsGetsAWarningOfPasswordsInVariablesThatStrictRefuses() {
         String file = WEB + "    environment: {DB_PASSWORD: hunter2}";
         assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run")
                         .err())
@@ -210,7 +210,34 @@ class ComposeTest {
         answer("GET /system/v1/about", 200, "{'features':{'auth':true}}");
         assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run", "--strict")
                         .err())
-                .contains("can read DB_PASSWORD of /store/web")
-                .doesNotContain("hunter2", "--strict allows no");
+                .contains("can read DB_PASSWORD of /store/web", "--strict allows no").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        COMPOSE_FILE=prod.yaml                                     | db:prod        | db:dev
+        COMPOSE_FILE=prod.yaml:sub/more.yaml                       | db:outer-      | inner
+        COMPOSE_PATH_SEPARATOR=,;COMPOSE_FILE=compose.yaml,prod.yaml | db:prod      | db:dev
+        COMPOSE_FILE=sub/more.yaml                                 | db:outer-inner | db:dev
+        COMPOSE_FILE=gone.yaml                                     | gone.yaml      | db:dev
+        COMPOSE_FILE=                                              | is no file     | db:dev
+        """)
+    void aFolderStandsForTheFilesOfComposeFile(String lines, String has, String lacks, @TempDir Path folder)
+            throws IOException {
+        String file = "name: shop\nservices: {db: {image: 'db:%s'}}";
+        Files.createDirectory(folder.resolve("sub"));
+        Files.writeString(folder.resolve("compose.yaml"), file.formatted("dev"));
+        Files.writeString(folder.resolve("prod.yaml"), file.formatted("prod"));
+        Files.writeString(folder.resolve("sub/more.yaml"), file.formatted("${A}-${B:-}"));
+        Files.writeString(folder.resolve("sub/.env"), "A=inner\nB=inner");
+        Files.writeString(folder.resolve(".env"), "A=outer\n" + lines.replace(';', '\n'));
+
+        CommandRun run = CommandRun.of(door, "import", folder.toString(), "--offline");
+        CommandRun tried = CommandRun.of(door, "deploy", "-f", folder.toString(), "--dry-run");
+
+        assertThat(run.out() + run.err()).contains(has).doesNotContain(lacks);
+        assertThat(tried.err() + door.asked.stream().map(request -> request.text()).toList())
+                .contains(has)
+                .doesNotContain(lacks);
     }
 }

@@ -57,11 +57,13 @@ class ComposeNetworkSystemTest {
     void itKeepsItsDataAndIsOnlyReachedWhereItSays() throws IOException {
         try (Closers closers = new Closers()) {
             start(closers);
-            Files.writeString(folder.resolve("compose.yaml"), FILE);
+            // Ports of a node need the container network.
+            Files.writeString(folder.resolve("compose.yaml"), FILE.replaceFirst("ports: .*", "expose: [80]"));
             assertThat(deploy()).contains("80/tcp of /shop/db at " + node + ":3", "no port of 'api' is known");
             cli("app", "exec", "/shop/db", "--", "sh", "-c", "echo rows >/www/saved");
 
             cli("network", "on");
+            Files.writeString(folder.resolve("compose.yaml"), FILE);
             cli("policy", "allow", "/shop/names", "parameter=publish:5353");
             assertThat(deploy())
                     .contains("5300/udp of /shop/names is at " + node + ":5353")

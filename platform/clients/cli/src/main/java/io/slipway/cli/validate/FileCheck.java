@@ -1,5 +1,6 @@
 package io.slipway.cli.validate;
 
+import io.slipway.compose.file.Selection;
 import io.slipway.cli.command.ClusterFileRules;
 import io.slipway.cli.connection.Context;
 import io.slipway.compose.file.Notes;
@@ -76,7 +77,7 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         Notes notes = Notes.collectingErrors();
         List<Finding> findings = new ArrayList<>();
         try {
-            Definition group = ComposeImport.group(context, withBase(text, named), variables, notes);
+            Definition group = group(text, named, notes);
             if (notes.errors().isEmpty()) {
                 // The cluster is not asked, because a deployment creates the secrets of the file.
                 findings.addAll(new DefinitionCheck(group).run(Optional.empty()));
@@ -87,6 +88,18 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         notes.errors().forEach(error -> findings.add(Finding.parse(text.name(), true, error)));
         notes.lines().forEach(note -> findings.add(Finding.parse(text.name(), false, note)));
         return findings;
+    }
+
+    /** A file of a folder that {@code COMPOSE_FILE} names is checked with the others that it names. */
+    private Definition group(SourceText text, boolean named, Notes notes) {
+        Path path = Path.of(text.name());
+        Path folder = path.resolveSibling("");
+        Selection chosen = named ? null : ComposeFiles.select(context, folder, List.of(), variables);
+        if (chosen == null || !chosen.files().contains(path) || chosen.files().equals(Project.filesIn(folder))) {
+            return ComposeImport.group(context, withBase(text, named), List.of(), variables, notes);
+        }
+        List<SourceText> texts = chosen.files().stream().map(file -> Definition.text(context, file.toString())).toList();
+        return ComposeImport.group(context, texts, chosen.envFiles(), variables, notes);
     }
 
     /** In a folder with compose.yaml, the other Compose files are taken to override it. */

@@ -81,7 +81,8 @@ final class Interpolation {
                     + "; set it in .env or with --var");
         }
         if (!set && operator.isEmpty()) {
-            notes.add(at, "the variable " + name + " is not set, so it is empty; set it in .env or with --var");
+            throw at.wrong("the variable " + name + " is not set; set it in .env or with --var, write ${" + name
+                    + ":-} if it may be empty, or $$ for a dollar sign");
         }
         inserted += value.length();
         if (inserted > INSERTED_MIB_MAX << 20) {

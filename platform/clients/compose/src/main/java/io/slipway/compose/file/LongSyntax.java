@@ -227,8 +227,8 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
             throw written.wrong("the volume has no 'target'");
         }
         if (!volume.get("target").text().startsWith("/")) {
-            notes.add(
-                    written, "the target '" + volume.get("target").text() + "' is not absolute, so it is taken from /");
+            throw written.wrong("the target '" + volume.get("target").text()
+                    + "' is not an absolute path; expected [NAME or PATH:]/PATH[:ro]");
         }
         volume = volume.change("target", new LongSyntax(Path.of("/"), Map.of("HOME", "/~"), notes)::path);
         if (!volume.get("type").text().equals("bind")) {
@@ -255,8 +255,10 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
         for (String option : (parts.size() == 3 ? parts.get(2) : "rw").split(",", -1)) {
             if (option.equals("ro")) {
                 volume = volume.with("read_only", "true");
-            } else if (!option.matches("rw|cached|delegated|consistent|rprivate")) {
+            } else if (option.matches("z|Z|nocopy")) {
                 notes.add(written, "the option '" + option + "' of a volume is not supported and has no effect");
+            } else if (!option.matches("rw|cached|delegated|consistent|r?private")) {
+                throw written.wrong("the option '" + option + "' of a volume is not supported; expected ro or rw");
             }
         }
         return volume;

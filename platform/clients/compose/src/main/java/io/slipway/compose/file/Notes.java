@@ -16,8 +16,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Collects what is not done as a file says. */
+/** Collects what is not done as a file says. A note is only for a harmless difference; any other is an error. */
 public final class Notes {
+    /** The field with Slipway's own settings. */
+    public static final String EXTENSION = "x-slipway";
+
     private static final String DATA_AT_RISK = "DATA AT RISK: ";
 
     private final Set<Note> notes =
@@ -98,23 +101,45 @@ public final class Notes {
         notes.add(new Note(about.place(), EscapedText.line(text)));
     }
 
+    /** Refuses each field of a mapping that its reader does not know, except for the extensions of other programs. */
+    public void others(Yaml mapping, String known) {
+        others(mapping, known, "");
+    }
+
     /**
-     * Notes each field of a mapping that its reader does not know, except for extensions.
+     * The same with exceptions.
      *
      * @param known names, separated by spaces
+     * @param harmless fields of Compose without which a service does the same work; they get a note
      */
-    public void others(Yaml mapping, String known) {
+    public void others(Yaml mapping, String known, String harmless) {
         List<String> names = List.of(known.split(" "));
+        List<String> idle = List.of(harmless.split(" "));
         mapping.fields().forEach((name, value) -> {
-            if (!names.contains(name) && !name.startsWith("x-")) {
-                add(
-                        value,
-                        "'" + name + "' is not supported and has no effect"
-                                + Suggestions.nearest(name, names)
-                                        .map(near -> "; the nearest supported name is '" + near + "'")
-                                        .orElse(""));
+            if (names.contains(name) || (name.startsWith("x-") && !resemblesExtension(name))) {
+                return;
+            }
+            if (idle.contains(name)) {
+                add(value, "'" + name + "' is not supported and has no effect");
+            } else if (name.startsWith("x-")) {
+                fail(value.wrong("'" + name + "' would have no effect; "
+                        + (names.contains(EXTENSION)
+                                ? "did you mean '" + EXTENSION + "'?"
+                                : "'" + EXTENSION + "' belongs directly into a service or a declared volume.")
+                        + " An anchor can have a name such as " + EXTENSION + "-common"));
+            } else {
+                fail(value.wrong("'" + name + "' is unknown or not supported; "
+                        + Suggestions.nearest(name, names)
+                                .map(near -> "the nearest supported name is '" + near + "'")
+                                .orElse("remove it")));
             }
         });
+    }
+
+    private static boolean resemblesExtension(String name) {
+        return name.length() >= EXTENSION.length() - 1
+                && !name.startsWith(EXTENSION + "-")
+                && Suggestions.nearest(name, List.of(EXTENSION)).isPresent();
     }
 
     /** As {@link #add}, for a difference that can cost data. */

@@ -44,10 +44,6 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         ProjectReader reader = new ProjectReader(new LongSyntax(folder, variables, notes), variables, notes, 0);
         Yaml model = reader.merged(documents);
         notes.others(model, "version name " + String.join(" ", SECTIONS));
-        if (sources.files().size() == 1
-                && variables.getOrDefault("COMPOSE_FILE", "").matches(".+[:;].+")) {
-            notes.add(model, "the variable COMPOSE_FILE has no effect; name each of its files with -f");
-        }
         List<String> profiles = sources.profiles().isEmpty()
                 ? List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(" *, *"))
                 : sources.profiles();
@@ -60,6 +56,7 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         }
         active.replaceAll((any, service) ->
                 reader.withFiles(reader.withFiles(service, "env_file", "environment"), "label_file", "labels"));
+        new Consistency(model, notes).check(active);
         Set<String> inactive = new HashSet<>(model.get("services").fields().keySet());
         inactive.removeAll(active.keySet());
         return new Project(
@@ -74,11 +71,21 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         return own.isEmpty() || chosen.contains("*") || !Collections.disjoint(own, chosen);
     }
 
-    private static Map<String, String> variables(
-            Path folder, List<Path> files, Map<String, String> outer, Notes notes) {
+    /** The files that variables come from, unless the user names others. */
+    static List<Path> envFiles(Path folder, Map<String, String> outer) {
+        String named = outer.getOrDefault("COMPOSE_ENV_FILES", "");
+        if (!named.isEmpty()) {
+            return Stream.of(named.split(",")).map(Path::of).toList();
+        }
+        return Stream.of(folder.resolve(".env"))
+                .filter(Files::isRegularFile)
+                .filter(any -> !outer.getOrDefault("COMPOSE_DISABLE_ENV_FILE", "").matches("(?i)1|t|true"))
+                .toList();
+    }
+
+    static Map<String, String> variables(Path folder, List<Path> files, Map<String, String> outer, Notes notes) {
         Map<String, String> variables = new HashMap<>(outer);
-        Path usual = folder.resolve(".env");
-        for (Path file : files.isEmpty() && Files.isRegularFile(usual) ? List.of(usual) : files) {
+        for (Path file : files.isEmpty() ? envFiles(folder, outer) : files) {
             EnvFile.read(new TextReader().read(file), variables, notes)
                     .forEach((name, value) -> variables.put(name, outer.getOrDefault(name, value.text())));
         }
@@ -123,7 +130,9 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         List<Path> envFiles = LongSyntax.list(include.get("env_file")).mapItems(syntax::path).texts().stream()
                 .map(Path::of)
                 .toList();
-        Map<String, String> own = variables(folder, envFiles, variables, notes);
+        Map<String, String> outer = new HashMap<>(variables);
+        outer.remove("COMPOSE_ENV_FILES"); // an included project has its own
+        Map<String, String> own = variables(folder, envFiles, outer, notes);
         return new ProjectReader(new LongSyntax(folder, own, notes), own, notes, depth + 1)
                 .merged(paths.stream().map(path -> Project.parse(text(path))).toList());
     }
@@ -136,6 +145,7 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         if (steps > DEPTH_MAX) {
             throw reference.wrong("these services extend each other");
         }
+        notes.others(reference, "service file");
         Yaml file = reference.get("file");
         Yaml candidates = file.isNull()
                 ? neighbours

@@ -39,14 +39,15 @@ public record Build(
         notes.others(
                 build,
                 "context dockerfile dockerfile_inline args labels additional_contexts ssh target network shm_size"
-                        + " cache_from cache_to extra_hosts platforms no_cache pull secrets tags");
+                        + " cache_from cache_to extra_hosts platforms no_cache pull secrets tags",
+ "isolation provenance sbom ulimits");
         List<String> arguments = options(build);
         if (service.has("platform") && !build.has("platforms")) {
             arguments.add("--platform=" + service.get("platform").text());
         }
         Map<String, String> environment = new HashMap<>();
         for (Yaml grant : build.get("secrets").items()) {
-            notes.others(grant, "source target");
+            notes.others(grant, "source target", "uid gid mode");
             Yaml secret = project.declared("secrets", grant.get("source"));
             String variable = secret.get("environment").text();
             arguments.add("--secret=id="

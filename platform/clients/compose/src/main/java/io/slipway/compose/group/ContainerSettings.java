@@ -96,7 +96,7 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             if (alone) {
                 draft.parameter("dns", server.text(), server);
             } else {
-                notes.add(service.get("dns"), "'dns' has no effect: only the cluster's name server knows the services");
+                notes.fail(service.get("dns").wrong("only the cluster's name server knows the other services; remove 'dns'"));
             }
         }
     }
@@ -130,11 +130,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
     private void options() {
         each(TEXTS, (option, value) -> {
             if (option.matches("pid|ipc") && value.text().matches("(service|container):.*")) {
-                notes.add(
-                        value,
-                        "'" + option
-                                + "' of another container has no effect; only the containers of a"
-                                + " pod share namespaces");
+                throw value.wrong("'" + option + "' of another container is not supported; containers that share"
+                        + " namespaces are a pod");
             } else if (!value.text().isEmpty()) {
                 draft.parameter(option, value.text(), value);
             }

@@ -91,7 +91,9 @@ record Extension(Service service, Draft draft, Target target, Notes notes) {
                 .toList();
         if (Quantities.flag(get("tls"))) {
             routes.forEach(name -> draft.label(name.replace("VHOST", "REDIRECT_TO_HTTPS"), "true", get("tls")));
-            if (routes.isEmpty()) {
+            if (routes.isEmpty() && !target.isLocal() && !target.isAssumed()) {
+                notes.fail(get("tls").wrong("'tls' needs a host; add 'hosts' or --host, or remove it"));
+            } else if (routes.isEmpty()) {
                 notes.add(get("tls"), "'tls' has no effect without 'hosts'");
             }
         }

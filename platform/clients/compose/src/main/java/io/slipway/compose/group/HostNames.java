@@ -66,12 +66,10 @@ public record HostNames(List<String> hosts, int port, boolean ofOption, Yaml fro
                 .forEach(port -> ports.put(port, service)));
         List<Yaml> likely = preferringHttp(List.copyOf(ports.keySet()));
         if (target.edge().isEmpty()) {
-            notes.add(at, "--host has no effect: that needs 'slipway package install edge'");
+            notes.fail(at.wrong("--host needs 'slipway package install edge'"));
         } else if (likely.size() != 1) {
-            notes.add(
-                    at,
-                    "--host has no effect: " + (likely.isEmpty() ? "no port is" : "several ports are")
-                            + " published that it could be for; give the service " + REMEDY);
+            notes.fail(at.wrong("--host would have no effect: " + (likely.isEmpty() ? "no port is" : "several ports are")
+                    + " published that it could be for; give the service " + REMEDY));
         } else {
             Yaml port = likely.get(0);
             all.put(

@@ -68,8 +68,11 @@ record Mounts(
     private void translate(Mount mount) {
         Yaml at = mount.at();
         notes.others(at, "type source target read_only consistency bind volume tmpfs");
-        notes.others(at.get("bind"), "create_host_path");
-        notes.others(at.get("volume"), "");
+        Yaml bind = at.get("bind");
+        notes.others(
+                bind.get("propagation").text().matches("r?private") ? bind.without("propagation") : bind,
+                "create_host_path", "selinux");
+        notes.others(at.get("volume"), "", "nocopy labels");
         switch (at.get("type").text()) {
             case "bind" -> bind(mount);
             case "tmpfs" -> tmpfs(mount);
@@ -269,22 +272,18 @@ record Mounts(
                                         && other.get("target").text().startsWith(mount.path() + "/"));
         if (!copy(mount)) {
             String cause = source + " cannot be copied: it is unreadable, or exceeds " + Copies.LIMIT;
-            if (!built || (mayWrite && !code)) {
+            if (!built || mayWrite) {
                 throw mount.at()
                         .wrong(cause + "; use a named volume for data, or " + saying(mount, "volume")
                                 + (built
                                         ? ". With 'copy' the service has the files of its build"
                                         : "; or build the files into the image"));
             }
-            notes.addDataRisk(
-                    mount.at(),
-                    cause + ". It is not mounted: the service has the files of its build, and"
-                            + " what it writes there is not kept");
+            notes.add(mount.at(), cause + ". It is not mounted: the service has the files of its build");
         } else if (mayWrite && code) {
-            notes.addDataRisk(
-                    mount.at(),
-                    mount.path() + " gets a copy, and nothing written there is kept; add :ro,"
-                            + " or use a named volume for data");
+            throw mount.at()
+                    .wrong(mount.path() + " would get a copy, and nothing written there would be kept; add :ro, use a"
+                            + " named volume for data, or accept that with " + saying(mount, "copy"));
         } else if (mayWrite) {
             draft.parameter("label", READ_ONLY_LABEL + mount.path() + "=true", mount.at());
             if (Files.isDirectory(source)) {

@@ -34,7 +34,7 @@ record Networking(
 
     /** @param inferred the ports that its image exposes or that others call */
     void translate(Supplier<List<String>> inferred) {
-        service.get("networks").fields().values().forEach(network -> notes.others(network, "aliases"));
+        service.get("networks").fields().values().forEach(network -> notes.others(network, "aliases", "ipv4_address ipv6_address priority gw_priority interface_name"));
         Yaml mode = service.get("network_mode");
         if (!mode.text().matches("|bridge|default|host|none")) {
             notes.fail(mode.wrong(
@@ -122,10 +122,7 @@ record Networking(
                 : Quantities.ports(port.get("published")).get(0);
         if (!target.isLocal() && !isForAll(port)) {
             if (outside > 0) {
-                refuse(
-                        port,
-                        outside,
-                        "the file limits it to " + port.get("host_ip").text()
+                leaveClosed(port, outside, "the file limits it to " + port.get("host_ip").text()
                                 + (protocol.equals("tcp") ? "; " + forward(port) : ""));
             }
             unpublished(inside, protocol, port);
@@ -140,7 +137,7 @@ record Networking(
                             + "', or run 'slipway network share " + service.id() + " --with OUTSIDE --port " + inside
                             + "'");
         }
-        if (outside == 0 || isReplacedByHost(inside, outside, protocol) || isPublishedTwice(port, outside)) {
+        if (outside == 0 || isReplacedByHost(inside, outside, protocol) || isPublishedTwice(port, inside, outside)) {
             draft.add(MAPPINGS, mapping, port);
         } else if (target.isLocal()) {
             draft.add(MAPPINGS, atLoopback(port, inside, outside, mapping), port);
@@ -150,7 +147,7 @@ record Networking(
         } else {
             obstacle(port, inside, outside)
                     .ifPresentOrElse(
-                            why -> refuse(port, outside, why),
+                            why -> refuse(port, inside, outside, why),
                             () -> atEdge(port, inside, outside, target.edge().orElseThrow()));
             draft.add(MAPPINGS, mapping, port);
         }
@@ -186,7 +183,22 @@ record Networking(
         return all.size();
     }
 
-    private void refuse(Yaml port, int outside, String why) {
+    /** Nobody misses a port if clients fall back to TCP, or if edge goes on ending TLS for the service. */
+    private void refuse(Yaml port, int inside, int outside, String why) {
+        boolean served = port.get("protocol").text().equals("tcp")
+                ? target.edge()
+                        .filter(edge -> outside == edge.httpsPort() && edgeHasEndedTls(inside, edge))
+                        .isPresent()
+                : needs.allPorts();
+        if (served || target.isAssumed()) {
+            leaveClosed(port, outside, why);
+        } else {
+            notes.fail(port.wrong("port " + outside + " cannot be published: " + why
+                    + ". To do without, move it from 'ports' to 'expose'"));
+        }
+    }
+
+    private void leaveClosed(Yaml port, int outside, String why) {
         notes.add(port, "port " + outside + " is not published: " + why);
     }
 
@@ -195,13 +207,13 @@ record Networking(
                 + port.get("target").text() + "' reaches it";
     }
 
-    private boolean isPublishedTwice(Yaml port, int outside) {
+    private boolean isPublishedTwice(Yaml port, int inside, int outside) {
         Optional<PublishedPort> first = published.stream()
                 .filter(other -> other.port() == outside
                         && other.protocol().equals(port.get("protocol").text()))
                 .findFirst();
-        first.ifPresent(
-                other -> notes.add(port, "port " + outside + " is not published again: " + other.app() + " has it"));
+        first.filter(other -> !other.app().equals(service.id()) || other.containerPort() != inside)
+                .ifPresent(other -> notes.fail(port.wrong("port " + outside + " is published for " + other.app() + " already; choose another")));
         return first.isPresent();
     }
 
@@ -234,12 +246,11 @@ record Networking(
             return Optional.of(
                     needs.allPorts()
                             ? "edge only serves its TCP side, to which clients of HTTP/3 fall back"
-                            : "edge only serves TCP; 'slipway app tasks " + service.id()
-                                    + "' shows its ports on the nodes");
+                            : "edge only serves TCP, so it needs the container network: 'slipway network on'");
         }
         if (edge == null) {
             return Optional.of("that needs 'slipway package install edge'"
-                    + (needs.allPorts() ? " or 'mode: host'; " : "; ") + forward(port));
+                    + (needs.allPorts() ? " or 'mode: host'" : ""));
         }
         if (outside == edge.httpsPort() && (!needs.allPorts() || speaksHttp(port, inside))) {
             return Optional.of("edge ends TLS there; give edge the certificate, or choose another port");

@@ -26,16 +26,16 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
 
     void translate() {
         Yaml deploy = service.get("deploy");
-        notes.others(deploy, "mode replicas resources restart_policy update_config placement labels");
+        notes.others(deploy, "mode replicas resources restart_policy update_config placement labels", "rollback_config endpoint_mode");
         deploy.get("labels").fields().forEach((name, value) -> draft.label(name, value.text(), value));
         notes.attempt(() -> resources(deploy.get("resources")));
         notes.attempt(() -> placement(deploy.get("placement")));
-        notes.others(deploy.get("restart_policy"), "condition");
+        notes.others(deploy.get("restart_policy"), "condition", "delay max_attempts window");
         restart(either(deploy.get("restart_policy", "condition"), "restart"));
         if (!service.isJob()) {
             instances(deploy);
         } else if (Quantities.count(service.replicas(), 1) != 1) {
-            notes.add(service.replicas(), "a service that runs to its end has one instance");
+            throw service.replicas().wrong("a service that runs to its end has one instance; a profile leaves it out");
         }
     }
 
@@ -84,14 +84,13 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
         Yaml mode = deploy.get("mode");
         if (mode.text().equals("global")) {
             draft.set("everyNode", Json.of(!target.isLocal()), mode);
-        } else if (!mode.text().matches("|replicated")) {
-            notes.add(mode, "the mode '" + mode.text() + "' is not supported and has no effect");
+        
         }
         if (!service.get(Service.EXTENSION).has("autoscale")) {
             draft.set("instances", Json.of(Quantities.count(service.replicas(), 1)), service.replicas());
         }
         Yaml update = deploy.get("update_config");
-        notes.others(update, "order");
+        notes.others(update, "order", "parallelism delay failure_action monitor max_failure_ratio");
         if (update.get("order").text().equals("stop-first")) {
             draft.stopBeforeStart(update);
             draft.set(
@@ -156,7 +155,7 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
     }
 
     private void gpus(Yaml device) {
-        notes.others(device, "driver count capabilities");
+        notes.others(device, "driver count capabilities", "options");
         boolean all = device.get("count").text().matches("|all|-1");
         if (all) {
             notes.add(device, "it gets one GPU; 'count' sets another number");
@@ -168,7 +167,7 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
     }
 
     private void placement(Yaml placement) {
-        notes.others(placement, "constraints");
+        notes.others(placement, "constraints", "preferences");
         for (Yaml constraint : placement.get("constraints").items()) {
             Matcher parts = CONSTRAINT.matcher(constraint.text());
             if (parts.matches() && !target.isLocal()) {
@@ -179,8 +178,10 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
                                 parts.group(2).equals("=") ? "LIKE" : "UNLIKE",
                                 Pattern.quote(parts.group(3)))),
                         constraint);
+            } else if (target.isLocal()) {
+                notes.add(constraint, "this constraint has no effect on one machine");
             } else {
-                notes.add(constraint, "this constraint has no effect; node.hostname and node.labels work on a cluster");
+                notes.fail(constraint.wrong("this constraint is not supported; use node.hostname or node.labels"));
             }
         }
     }

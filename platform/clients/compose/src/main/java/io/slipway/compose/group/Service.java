@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param needs the names of the services that it waits for
  */
 record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> names, Set<String> needs) {
-    static final String EXTENSION = "x-slipway";
+    static final String EXTENSION = Notes.EXTENSION;
     static final String HEALTHY = "service_healthy";
     static final String COMPLETED = "service_completed_successfully";
 

@@ -14,6 +14,11 @@ public interface Target {
     /** Whether all agents run on the machine that has the project's files, as with {@code slipway up}. */
     boolean isLocal();
 
+    /** Whether no cluster was asked. What only some clusters cannot do is then no error. */
+    default boolean isAssumed() {
+        return false;
+    }
+
     /** Whether the group has to obey a policy. */
     boolean isConfined();
 

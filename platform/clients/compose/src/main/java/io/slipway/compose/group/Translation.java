@@ -1,5 +1,6 @@
 package io.slipway.compose.group;
 
+import java.util.regex.Pattern;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
@@ -30,6 +31,7 @@ public final class Translation {
     private static final String FIELDS = String.join(
             " ",
             "image build platform pull_policy profiles depends_on attach",
+ Service.EXTENSION,
             ContainerSettings.FIELDS,
             Scheduling.FIELDS,
             Copies.FIELDS,
@@ -184,30 +186,44 @@ public final class Translation {
 
     private void networks() {
         Yaml networks = project.model().get("networks");
-        networks.fields()
-                .values()
-                .forEach(network -> notes.others(
-                        network.get("driver").text().matches("bridge|overlay") ? network.without("driver") : network,
-                        Mounts.isExternal(network) ? "name attachable" : "name attachable external"));
+        for (Yaml network : networks.fields().values()) {
+            Yaml rest = network.get("driver").text().matches("bridge|overlay") ? network.without("driver") : network;
+            notes.others(
+                    Quantities.flag(network.get("internal")) ? rest : rest.without("internal"),
+                    Mounts.isExternal(network) ? "name attachable" : "name attachable external",
+                    "external driver_opts ipam labels enable_ipv4 enable_ipv6");
+        }
+        services.stream()
+                .flatMap(service -> service.get("networks").fields().values().stream())
+                .flatMap(network -> Stream.of(network.get("ipv4_address"), network.get("ipv6_address")))
+                .filter(Yaml::isScalar)
+                .forEach(this::refuseUseOf);
         List<Set<String>> joined = services.stream()
-                .map(service -> service.get("networks").fields().keySet())
-                .map(names -> names.isEmpty() ? Set.of("default") : names)
+                .filter(service -> !service.get("network_mode").text().matches("host|none"))
+.map(service -> service.get("networks").fields().keySet())
+.map(names -> names.isEmpty() ? Set.of("default") : names)
                 .toList();
         if (joined.stream().anyMatch(one -> joined.stream().anyMatch(other -> Collections.disjoint(one, other)))) {
-            notes.add(networks, "networks do not keep services apart: each one reaches all others");
+            throw networks.wrong("networks do not keep services apart here: each one reaches all others. If they may,"
+                    + " give all of them one network in common");
+        }
+    }
+
+    /** A fixed address is only harmless while nobody calls it. */
+    private void refuseUseOf(Yaml address) {
+        Pattern use = Pattern.compile("(?<![0-9.])" + Pattern.quote(address.text()) + "(?![0-9a-f])");
+        for (Service service : services) {
+            Yaml unused = service.yaml().without("networks").mapScalars(value -> {
+                if (use.matcher(value.text()).find()) {
+                    notes.fail(value.wrong("no service gets the fixed address " + address.text() + "; use its name"));
+                }
+                return value;
+            });
         }
     }
 
     private Draft draft(Service service) {
-        notes.others(service.yaml(), FIELDS);
-        service.yaml().fields().forEach((name, value) -> {
-            if (name.startsWith("x-")
-                    && !name.equals(Service.EXTENSION)
-                    && name.length() > 7
-                    && Suggestions.nearest(name, List.of(Service.EXTENSION)).isPresent()) {
-                notes.add(value, "'" + name + "' has no effect; did you mean '" + Service.EXTENSION + "'?");
-            }
-        });
+        notes.others(service.yaml(), FIELDS, "develop annotations blkio_config cpu_count cpu_percent isolation");
         Draft draft = new Draft(service);
         draft.label(SERVICE_LABEL, service.name(), service.yaml());
         draft.label(AppDefinition.PORT_VARIABLES_LABEL, "false", service.yaml());
@@ -284,7 +300,7 @@ public final class Translation {
         at.fields()
                 .values()
                 .forEach(how -> notes.others(
-                        Quantities.flag(how.get("restart")) ? how : how.without("restart"), "condition required"));
+                        Quantities.flag(how.get("restart")) ? how : how.without("restart"), "condition required", "restart"));
         services.stream()
                 .filter(other -> service.needs().contains(other.name()) && (service.isJob() || !other.isJob()))
                 .map(Service::id)

@@ -56,8 +56,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
     }
 
     void declared(Mount mount, Yaml declared) {
-        notes.others(declared, "name external driver driver_opts");
-        notes.others(declared.get(Service.EXTENSION), "size");
+        
         String key = mount.at().get("source").text();
         String engine = Mounts.name(declared, Mounts.isExternal(declared) ? key : engineName(key));
         if (Mounts.isExternal(declared)

@@ -93,7 +93,6 @@ class NetworkingTest {
             ports: ['80:80', '443:443', '443:443/udp']         | HAPROXY_1_TLS_PASSTHROUGH:true        | publish
             ports: ['25:25', '993:993']                        | value:0.0.0.0:993:993/tcp             | HAPROXY
             ports: ['8080:80', '514:514/udp']                  | HAPROXY_0_PORT:8080                   | 80/tcp
-            ports: ['443:80']                                  | containerPort:80                      | PASSTHROUGH
             x-slipway: {labels: {HAPROXY_0_VHOST: a.example}}  | containerPort:80,hostPort:0           | PUBLIC
             x-slipway: {shareWith: [lab, bank]}                | SLIPWAY_SHARE:lab,bank                | shareWith
             """)
@@ -103,6 +102,7 @@ class NetworkingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ports: ['443:80']                   | edge ends TLS there
             ports: ['53:53/udp']                | belongs to the cluster's name server
             ports: ['514:514/udp'], scale: 3    | can only use 2
             ports: ['31500:1', '31500:2/udp']   | the same port of the container
@@ -135,7 +135,7 @@ class NetworkingTest {
     @Test
     void whatEdgeServesStaysThereUntilTheFileSaysOtherwise() {
         String ports = "ports: ['80:80', '443:443', '514:514', '514:514/udp']";
-        assertThat(app(false, ports)).doesNotContain("PASSTHROUGH", "publish");
+        assertThat(app(false, "ports: ['80:80', '514:514'], expose: [443]")).doesNotContain("PASSTHROUGH", "publish");
         assertThat(app(true, ports)).contains("HAPROXY_2_PORT:514", "514/udp").doesNotContain("PASSTHROUGH");
         assertThat(PublishedPort.openedByEngine(present.get(0))).containsExactly("NODE:514/udp");
         assertThat(app(true, "ports: ['80:80', {target: 443, published: 443, app_protocol: https}]"))

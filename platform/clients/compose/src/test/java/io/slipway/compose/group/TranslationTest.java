@@ -32,7 +32,7 @@ class TranslationTest {
     private Translation translate(Target target, String services) {
         SourceText text = new SourceText(
                 "c.yaml",
-                "services:\n" + services.indent(2) + "volumes: {data: , other: }\nsecrets: {pw: {environment: PW}}");
+                "services:\n" + services.indent(2) + "volumes: {data: , other: }\nsecrets: {pw: {environment: PW}}" + "\nnetworks: {back: }");
         return Translation.of(
                 Project.read(
                         new Project.Sources(List.of(text), folder, List.of(), Map.of("PW", "sesame"), List.of()),
@@ -116,13 +116,14 @@ class TranslationTest {
                         "hostPath:" + folder.resolve("src"),
                         "key:volume,value:/app/node_modules",
                         "minimumHealthCapacity:0");
-        assertThat(app(TEAM, volumes))
-                .contains(
-                        "files:[{path:/app/main.js,content:code}]",
+        assertThatThrownBy(() -> app(TEAM, volumes)).hasMessageContainingAll("c.yaml:2", "nothing written", "/app: copy");
+        String copied = volumes + ", x-slipway: {mounts: {/app: copy}}";
+        assertThat(app(TEAM, copied)).contains("files:[{path:/app/main.js,content:code}]",
                         "volumes:[{containerPath:/data,mode:RW,persistent:{size:256}}]");
         write("src/large", "x".repeat(2 << 20));
         assertThatThrownBy(() -> app(TEAM, volumes)).hasMessageContainingAll("c.yaml:2", "cannot be copied");
-        assertThat(app(TEAM, "build: src, " + volumes)).doesNotContain("files");
+        assertThatThrownBy(() -> app(TEAM, "build: src, " + volumes)).hasMessageContaining("With 'copy'");
+assertThat(app(TEAM, "build: src, " + copied)).doesNotContain("files");
     }
 
     @Test
@@ -249,24 +250,18 @@ class TranslationTest {
         Translation translation = translate(LAPTOP, """
                 a:
                   image: i
-                  enviroment: {}
+                  develop: {}
                   deploy:
                     rollback_config: {}
                   networks:
                     default: {ipv4_address: 192.0.2.2}
-                  user: $WHO
+                  user: ${WHO:-}
                   cap_add: [NET_ADMIN]
                 """);
 
         assertThat(String.join("\n", notes.lines()))
-                .hasLineCount(4)
-                .contains(
-                        ":4: 'enviroment'",
-                        "'environment'",
-                        ":6: 'rollback_config'",
-                        ":8: 'ipv4_address'",
-                        ":9: the variable WHO");
-        assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
+                .hasLineCount(3).contains(":4: 'develop'", ":6: 'rollback_config'", ":8: 'ipv4_address'");
+assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
                 .hasToString("c.yaml:10");
     }
 
@@ -412,9 +407,9 @@ class TranslationTest {
             quoteCharacter = '`',
             value = {
                 "image: mysql, scale: 2 | /var/lib/mysql is lost whenever it restarts",
-                        "image: i, dns: 192.0.2.1 | 'dns' has no effect",
+                        
                 "image: i, volumes: ['/etc/localtime:/etc/localtime:ro'] | the variable TZ",
-                        "image: i, volumes: ['data:ro'] | 'ro' is not absolute",
+                        
                 "image: i, environment: [A = b] | write NAME=VALUE",
                         "image: i, ports: [{target: 1, published: 81, mode: host}] | 'host' has no effect",
                 "build: ., pull_policy: always | is always built"
@@ -426,12 +421,12 @@ class TranslationTest {
     }
 
     @Test
-    void pointsToTheSampleOfAMissingFileAndToFilesThatAreNotRead() throws IOException {
+    void pointsToTheSampleOfAMissingFile() throws IOException {
         write("a.env.example", "");
-        write(".env", "COMPOSE_FILE=c.yaml:d.yaml");
+        
 
         assertThatThrownBy(() -> app(LAPTOP, "env_file: a.env")).hasMessageContaining("copy a.env.example");
-        assertThat(notes.lines()).singleElement().asString().contains("COMPOSE_FILE has no effect");
+        
     }
 
     @ParameterizedTest
@@ -449,11 +444,45 @@ class TranslationTest {
                 "mem_limit: much | not a size",
                 "user: '${U:?who}' | U needs a value (who)",
                 "env_file: none | does not exist",
-                "network_mode: 'service:b' | are a pod"
+                "network_mode: 'service:b' | are a pod",
+                "volumnes: ['data:/d'] | the nearest supported name is 'volumes'",
+                "volumes_from: [b] | not supported",
+                "healthcheck: {develop: 1} | 'develop' is unknown",
+                "x-slipwy: {login: true} | did you mean 'x-slipway'",
+                "deploy: {x-slipway: {login: true}} | belongs directly into a service",
+                "x-slipway: {logn: true} | the nearest supported name is 'login'",
+                "user: $WHO | WHO is not set",
+                "volumes: ['data:ro'] | 'ro' is not an absolute path",
+                "volumes: ['data:/d:readonly'] | expected ro or rw",
+                "volumes: [{type: volume, source: data, target: /d, volume: {subpath: a}}] | 'subpath'",
+                "networks: [nope] | not in the file's 'networks'",
+                "networks: [default], network_mode: host | exclude each other",
+                "networks: {default: {ipv4_address: 192.0.2.2}}, command: ping 192.0.2.2 | use its name",
+                "container_name: one, scale: 2 | cannot share",
+                "mem_limit: 1g, deploy: {resources: {limits: {memory: 2g}}} | 'deploy' says 2g",
+                "restart: alwys | not one of no, always",
+                "ports: ['80:80/tpc'] | not one of tcp, udp",
+                "ports: ['8080:80', '8080:81'] | published for /shop/a already",
+                "pid: 'service:b' | are a pod"
             })
     void refusesWithTheLine(String fields, String cause) {
         assertThatThrownBy(() -> app(LAPTOP, fields))
                 .hasMessageStartingWith("c.yaml:2: ")
+                .hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            dns: 192.0.2.1 | remove 'dns'
+            ports: ['514:514/udp'] | needs the container network
+            ports: ['443:443'] | edge ends TLS there
+            ports: ['8080:80'], x-slipway: {tls: true} | needs a host
+            deploy: {placement: {constraints: [node.role == manager]}} | use node.hostname
+            scale: 0, x-slipway: {job: true} | a profile leaves it out
+            networks: [back] | do not keep services apart
+            """)
+    void refusesWhatAClusterWouldNotDo(String fields, String cause) {
+        assertThatThrownBy(() -> apps(INSTALLED, "a: {image: i, " + fields + "}\nb: {image: i}"))
                 .hasMessageContaining(cause);
     }
 

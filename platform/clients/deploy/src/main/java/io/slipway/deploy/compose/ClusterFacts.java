@@ -36,7 +36,8 @@ import java.util.stream.Stream;
  */
 record ClusterFacts(
         String group,
-        boolean local,
+ boolean isAssumed,
+ boolean local,
         boolean confined,
         boolean allPorts,
         List<App> present,
@@ -53,7 +54,8 @@ record ClusterFacts(
     static ClusterFacts assumed(Project project, ComposeFiles options, boolean allPorts) {
         return new ClusterFacts(
                 options.group(project, List.of()),
-                false,
+ true,
+ false,
                 false,
                 allPorts,
                 List.of(),
@@ -79,7 +81,8 @@ record ClusterFacts(
                 && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK));
         boolean virtual = local && attribute(nodes, "container-vm").contains("lima");
         return new ClusterFacts(
-                group,
+ group,
+ false,
                 local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
                 client.network().status().get("allPorts").flag(false),

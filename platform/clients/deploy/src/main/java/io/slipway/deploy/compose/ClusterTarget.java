@@ -70,6 +70,11 @@ record ClusterTarget(
     }
 
     @Override
+    public boolean isAssumed() {
+        return facts.isAssumed();
+    }
+
+    @Override
     public boolean isConfined() {
         return facts.confined();
     }
@@ -134,7 +139,8 @@ record ClusterTarget(
     public Json longForm(Json app, BiConsumer<String, String> faults) {
         TranslatedDefinition translated = TranslatedDefinition.of(app, Kind.APP);
         translated.faults().stream()
-                .filter(fault -> fault.type() != Fault.Type.MISSING)
+                // The translation itself has refused unknown fields at the top.
+                .filter(fault -> fault.preventsTranslation() || (fault.isUnknown() && fault.path().steps().size() > 1))
                 .forEach(fault -> faults.accept(fault.path().steps().get(0).toString(), "x-slipway" + fault.inWords()));
         return translated.json();
     }

@@ -95,6 +95,10 @@ public final class ComposeDeployment {
                             + " has left the file, but still writes to a mount of a new service;"
                             + " add --remove-orphans, which stops it first and keeps the data.");
                 });
+        if (request.options.strict() && !request.removeOrphans && !planned.orphans().isEmpty()) {
+            throw DeployException.invalid("--strict allows no apps that have left the file: "
+                    + String.join(", ", planned.orphans()) + "; add --remove-orphans.");
+        }
         EarlierVolumes earlier = new EarlierVolumes(caller, client, facts);
         Set<String> coming = patience.retry(() -> earlier.find(planned));
 
@@ -127,11 +131,14 @@ public final class ComposeDeployment {
         }
     }
 
-    /** This is no note, because {@code --strict} would refuse files that it has accepted. */
+    
     private void warnOfPasswords(Patience patience) {
         PlainPasswords.in(translation.group())
                 .filter(any -> patience.retry(() -> ClusterFacts.ifOffered(() -> client.hasFeature("auth"), false)))
-                .ifPresent(caller::warn);
+                .ifPresent(warning -> {
+                    caller.warn(warning);
+                    request.options.refuseIfStrict(true);
+                });
     }
 
     /** The images that a deployment builds. */

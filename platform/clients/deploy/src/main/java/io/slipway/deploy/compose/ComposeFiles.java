@@ -1,5 +1,7 @@
 package io.slipway.deploy.compose;
 
+import io.slipway.compose.file.Selection;
+import java.util.ArrayList;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.Ids;
@@ -32,21 +34,41 @@ public record ComposeFiles(
         return group != null || !envFiles.isEmpty() || !profiles.isEmpty() || !hosts.isEmpty();
     }
 
+    /**
+     * Files that were read.
+     *
+     * @param options with the files of variables that belong to them
+     */
+    public record Found(List<SourceText> texts, ComposeFiles options) {}
+
     /** Reads files. A folder stands for the files that Compose would read there. */
-    public static List<SourceText> texts(Caller caller, List<String> files) {
-        return files.stream()
-                .flatMap(file -> {
-                    if (!new File(file).isDirectory()) {
-                        return Stream.of(file);
-                    }
-                    List<Path> found = Project.filesIn(Path.of(file));
-                    if (found.isEmpty()) {
-                        throw DeployException.invalid("'" + file + "' is a folder without compose.yaml; name a file.");
-                    }
-                    return found.stream().map(path -> path.normalize().toString());
-                })
-                .map(file -> Definition.text(caller, file))
-                .toList();
+    public Found find(Caller caller, List<String> files, Map<String, String> variables) {
+        List<SourceText> texts = new ArrayList<>();
+        List<Path> ofVariables = envFiles;
+        for (String file : files) {
+            if (!new File(file).isDirectory()) {
+                texts.add(Definition.text(caller, file));
+                continue;
+            }
+            Selection found = select(caller, Path.of(file), envFiles, variables);
+            if (found.files().isEmpty()) {
+                throw DeployException.invalid("'" + file + "' is a folder without compose.yaml; name a file.");
+            }
+            ofVariables = texts.isEmpty() ? found.envFiles() : ofVariables;
+            found.files().forEach(path -> texts.add(Definition.text(caller, path.normalize().toString())));
+        }
+        return new Found(texts, new ComposeFiles(group, ofVariables, profiles, hosts, strict));
+    }
+
+    /** What Compose would read in a folder. */
+    public static Selection select(Caller caller, Path folder, List<Path> envFiles, Map<String, String> variables) {
+        return checked(() -> Selection.in(folder, envFiles, environment(caller, variables)));
+    }
+
+    private static Map<String, String> environment(Caller caller, Map<String, String> variables) {
+        Map<String, String> environment = new HashMap<>(caller.environment());
+        environment.putAll(variables);
+        return environment;
     }
 
     /** Whether it is a Compose file. */
@@ -68,13 +90,16 @@ public record ComposeFiles(
     Project read(Caller caller, List<SourceText> files, Map<String, String> variables, Notes notes) {
         Path first = Path.of(files.get(0).name());
         Path folder = Objects.requireNonNullElse(first.getParent(), Path.of(""));
+        Project project = checked(() -> Project.read(
+                new Project.Sources(files, folder, envFiles, environment(caller, variables), profiles), notes));
         List<Path> usual = Project.filesIn(folder);
-        if (files.size() == 1 && usual.size() == 2 && usual.get(0).equals(first)) {
+        String named = project.variables().get("COMPOSE_FILE");
+        if (files.size() == 1 && named != null && !Path.of(named).endsWith(String.valueOf(first.getFileName()))) {
+            caller.note("COMPOSE_FILE is not followed, as with 'docker compose -f'; name the folder to follow it.");
+        } else if (files.size() == 1 && named == null && usual.size() == 2 && usual.get(0).equals(first)) {
             caller.note(usual.get(1) + " is not read, as with 'docker compose -f'; name the folder to read both.");
         }
-        Map<String, String> environment = new HashMap<>(caller.environment());
-        environment.putAll(variables);
-        return checked(() -> Project.read(new Project.Sources(files, folder, envFiles, environment, profiles), notes));
+        return project;
     }
 
     /** @param ownPaths the paths that the user is limited to */
@@ -103,7 +128,11 @@ public record ComposeFiles(
 
     void report(Caller caller, Notes notes) {
         notes.summary().forEach(line -> caller.warn(line + "."));
-        if (strict && !notes.lines().isEmpty()) {
+        refuseIfStrict(!notes.lines().isEmpty());
+    }
+
+    void refuseIfStrict(boolean warned) {
+        if (strict && warned) {
             throw DeployException.invalid("--strict allows no warnings; nothing was deployed.");
         }
     }

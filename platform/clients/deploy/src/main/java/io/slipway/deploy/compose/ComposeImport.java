@@ -1,5 +1,6 @@
 package io.slipway.deploy.compose;
 
+import java.nio.file.Path;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
@@ -34,7 +35,8 @@ public final class ComposeImport {
             Supplier<Optional<SlipwayClient>> cluster,
             boolean network) {
         Notes notes = new Notes();
-        Project project = options.read(caller, ComposeFiles.texts(caller, files), variables, notes);
+        ComposeFiles.Found found = options.find(caller, files, variables);
+ Project project = found.options().read(caller, found.texts(), variables, notes);
         ClusterFacts facts = cluster.get()
                 .map(client -> ClusterFacts.of(client, project, options))
                 .orElseGet(() -> ClusterFacts.assumed(project, options, network));
@@ -46,8 +48,8 @@ public final class ComposeImport {
     }
 
     /** The group that these files become on an installed cluster with edge. No cluster is asked. */
-    public static Definition group(Caller caller, List<SourceText> texts, Map<String, String> variables, Notes notes) {
-        ComposeFiles usual = new ComposeFiles(null, List.of(), List.of(), List.of(), false);
+    public static Definition group(Caller caller, List<SourceText> texts, List<Path> envFiles, Map<String, String> variables, Notes notes) {
+        ComposeFiles usual = new ComposeFiles(null, envFiles, List.of(), List.of(), false);
         Project project = usual.read(caller, texts, variables, notes);
         Translation translation =
                 translate(project, ClusterFacts.assumed(project, usual, false), notes, new LinkedHashSet<>());

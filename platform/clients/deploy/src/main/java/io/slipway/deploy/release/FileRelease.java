@@ -38,13 +38,15 @@ public record FileRelease(Releaser releaser, Choices chosen) {
 
     /** @param files {@code -} stands for the caller's input */
     public Event.Result run(List<String> files) {
-        List<SourceText> texts = ComposeFiles.texts(releaser.caller(), files);
+        Map<String, String> values = values();
+        ComposeFiles.Found found = chosen.compose.find(releaser.caller(), files, values);
+        List<SourceText> texts = found.texts();
         if (ComposeFiles.isCompose(texts.get(0))) {
             return releaser.release(
                     new ComposeDeployment.Request(
                             texts,
-                            values(),
-                            chosen.compose,
+                            values,
+ found.options(),
                             chosen.registry,
                             chosen.removeOrphans,
                             releaser.terms().dryRun()),
@@ -53,7 +55,7 @@ public record FileRelease(Releaser releaser, Choices chosen) {
             throw DeployException.invalid("several files and the options for Compose need a Compose file, but "
                     + texts.get(0).name() + " has no 'services'.");
         }
-        return release(definition(files.get(0), texts.get(0)));
+        return release(definition(files.get(0), texts.get(0), values));
     }
 
     private Map<String, String> values() {
@@ -61,9 +63,8 @@ public record FileRelease(Releaser releaser, Choices chosen) {
                 releaser.caller(), releaser.terms().chosen().build(), chosen.variableFiles, chosen.variables);
     }
 
-    private Definition definition(String file, SourceText text) {
+    private Definition definition(String file, SourceText text, Map<String, String> values) {
         String name = file.equals("-") ? "standard input" : "'" + file + "'";
-        Map<String, String> values = values();
         chosen.variables.keySet().stream()
                 .filter(one -> !text.text().contains("${" + one + "}"))
                 .forEach(one -> releaser.caller()

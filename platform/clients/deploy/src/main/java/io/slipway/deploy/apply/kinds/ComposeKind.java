@@ -73,10 +73,11 @@ final class ComposeKind extends ObjectKind {
                 file.get("profiles").texts(),
                 file.get("hosts").texts(),
                 false);
-        return new ComposeDeployment.Request(
-                ComposeFiles.texts(cluster.caller, files),
-                cluster.source.variables(),
-                options,
+        ComposeFiles.Found found = options.find(cluster.caller, files, cluster.source.variables());
+return new ComposeDeployment.Request(
+found.texts(),
+cluster.source.variables(),
+found.options(),
                 file.get("registry").text(),
                 cluster.prunes,
                 dryRun);

@@ -1,5 +1,6 @@
 package io.slipway.deploy.apply.source;
 
+import io.slipway.compose.file.Selection;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
@@ -244,7 +245,7 @@ final class OneFile {
                         .startsWith(folder.toAbsolutePath().normalize())) {
             return List.of(folder);
         }
-        return Files.isDirectory(given) ? Project.filesIn(given) : List.of(given);
+        return Files.isDirectory(given) ? Selection.in(given, List.of(), values).files() : List.of(given);
     }
 
     private void definition(Definition written) {
