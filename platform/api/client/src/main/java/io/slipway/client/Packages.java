@@ -42,6 +42,11 @@ public final class Packages {
         return call("install", 2, installation.toJson());
     }
 
+    /** Runs the checks of {@link #install} without a change. The response contains {@code appId}. */
+    public Json planInstall(Installation installation) {
+        return call("plan", 1, installation.toJson());
+    }
+
     public List<InstalledPackage> list() {
         return list(Json.object());
     }
@@ -68,20 +73,42 @@ public final class Packages {
     }
 
     private Json described(String appId) {
-        return api.post(
-                "/cosmos/service/describe",
-                MediaTypes.ofService("describe-request", 1),
-                MediaTypes.ofService("describe-response", 1),
-                Json.object().with("appId", appId));
+        return service("describe", Json.object().with("appId", appId));
     }
 
-    /** Updates an installed package. The response contains {@code marathonDeploymentId}. */
+    /**
+     * Updates an installed package. Its apps stay stopped or scaled, unless the options change their number. The
+     * response contains {@code marathonDeploymentId}, and {@code changedOptions} and {@code changes} as lines.
+     */
     public Json update(Update update) {
+        return update(update, false);
+    }
+
+    /** The same. With {@code resetInstances} all apps get the number of instances that the options say. */
+    public Json update(Update update, boolean resetInstances) {
+        return service("update", flagged(update.toJson(), "resetInstances", resetInstances));
+    }
+
+    /** Runs the checks of {@link #update} without a change, and returns its lines and {@code marathonJson}. */
+    public Json planUpdate(Update update, boolean resetInstances) {
+        return service("plan", flagged(update.toJson(), "resetInstances", resetInstances));
+    }
+
+    /** As {@link #planUpdate}, without the checks of the scheduler, which may need what does not exist yet. */
+    public Json planOptions(Update update) {
+        return service("plan", update.toJson().with("optionsOnly", true));
+    }
+
+    private static Json flagged(Json body, String name, boolean set) {
+        return set ? body.with(name, true) : body;
+    }
+
+    private Json service(String verb, Json body) {
         return api.post(
-                "/cosmos/service/update",
-                MediaTypes.ofService("update-request", 1),
-                MediaTypes.ofService("update-response", 1),
-                update.toJson());
+                "/cosmos/service/" + verb,
+                MediaTypes.ofService(verb + "-request", 1),
+                MediaTypes.ofService(verb + "-response", 1),
+                body);
     }
 
     /** Uninstalls a package. The response lists what was removed. */

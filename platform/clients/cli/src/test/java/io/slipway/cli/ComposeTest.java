@@ -210,7 +210,8 @@ class ComposeTest {
         answer("GET /system/v1/about", 200, "{'features':{'auth':true}}");
         assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-", "--dry-run", "--strict")
                         .err())
-                .contains("can read DB_PASSWORD of /store/web", "--strict allows no").doesNotContain("hunter2");
+                .contains("can read DB_PASSWORD of /store/web", "--strict allows no")
+                .doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -236,7 +237,8 @@ class ComposeTest {
         CommandRun tried = CommandRun.of(door, "deploy", "-f", folder.toString(), "--dry-run");
 
         assertThat(run.out() + run.err()).contains(has).doesNotContain(lacks);
-        assertThat(tried.err() + door.asked.stream().map(request -> request.text()).toList())
+        assertThat(tried.err()
+                        + door.asked.stream().map(request -> request.text()).toList())
                 .contains(has)
                 .doesNotContain(lacks);
     }

@@ -108,6 +108,8 @@ class PackageTest {
                         "POST /cosmos/service/update",
                         200,
                         "{\"package\":{\"version\":\"4\"},\"marathonDeploymentId\":\"d\",\"resolvedOptions\":{}}");
+        door.on("GET /v2/apps/kafka", 200, "{\"app\":{\"id\":\"/kafka\",\"tasksRunning\":1}}");
+        door.on("GET /v2/deployments", 200, "[]");
         CommandRun run = CommandRun.of(door, "package", "update", "kafka", "--set", "brokers.count=3", "--wait");
         assertThat(run.out()).as(run.err()).isEqualTo("Package kafka 4 (/kafka) is updated.\n");
         assertThat(door.bodies("POST /cosmos/service/update"))

@@ -1,6 +1,5 @@
 package io.slipway.cli.packages;
 
-import java.util.Optional;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -13,8 +12,8 @@ import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.OwnPaths;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
-import io.slipway.deploy.watch.Rollout;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +48,9 @@ final class PackageInstall extends ApiCommand {
     @Option(names = "--render", description = "Show what would run, without installing it.")
     private boolean render;
 
+    @Option(names = "--dry-run", description = "Run the checks of the installation, without a change.")
+    private boolean dryRun;
+
     @Option(names = "--cli", description = "As in DC/OS: install no service. Its commands are built in already.")
     private boolean cli;
 
@@ -75,6 +77,10 @@ final class PackageInstall extends ApiCommand {
             terminal()
                     .json(PackageErrors.explained(
                             client(), name, () -> client().packages().render(order)));
+            return;
+        }
+        if (dryRun) {
+            tryOut(order);
             return;
         }
         PackageRemoval packageRemoval = new PackageRemoval(context(), client(), waitOptions.limit());
@@ -114,6 +120,16 @@ final class PackageInstall extends ApiCommand {
                         .orElse("Hosts and ports: slipway app tasks " + app.id()))
                 .forEach(terminal()::line);
         installed.get("postInstallNotes").text().ifPresent(terminal()::line);
+    }
+
+    private void tryOut(Packages.Installation order) {
+        Json plan = PackageErrors.explained(
+                client(), name, () -> client().packages().planInstall(order));
+        if (json()) {
+            terminal().json(plan);
+        } else {
+            terminal().line("Would install " + name + " as " + plan.get("appId").text("") + ".");
+        }
     }
 
     /** Names the service below the path of a developer, who may not use the package's default name. */

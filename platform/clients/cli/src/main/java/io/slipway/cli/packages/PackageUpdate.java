@@ -4,15 +4,15 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
-import io.slipway.client.Change;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.InstalledApps;
 import io.slipway.deploy.watch.PackageErrors;
-import io.slipway.deploy.watch.Rollout;
+import io.slipway.runtime.text.EscapedText;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "update",
         description = {
             "Changes the options or the version of an installed package.",
-            "Options that are not given keep their values.",
+            "Options that are not given keep their values, and apps stay stopped or scaled.",
             "Without options and a version, it takes the newest definition from the repositories."
         },
         footer = {
@@ -57,6 +57,12 @@ final class PackageUpdate extends ApiCommand {
     @Option(names = "--replace", description = "Discard the options that were set before.")
     private boolean replace;
 
+    @Option(names = "--reset-instances", description = "Undo a stop or a scaling: run the number that the options say.")
+    private boolean resetInstances;
+
+    @Option(names = "--dry-run", description = "Check the update and show what it changes, without a change.")
+    private boolean dryRun;
+
     @Mixin
     private final WaitOptions waitOptions = new WaitOptions();
 
@@ -70,11 +76,27 @@ final class PackageUpdate extends ApiCommand {
         String id = installed.appId();
         Optional<App> before = client().apps().find(id).filter(any -> name.equals("edge"));
         Json answer = PackageErrors.explained(client(), name, () -> update(installed));
-        before.ifPresent(this::warnOfGap);
-        
-        if (waitOptions.waits()) {
-            InstalledApps.read(client(), id).await(context(), client(), waitOptions.limit());
+        List<String> changes = Stream.of("changedOptions", "changes")
+                .flatMap(field -> answer.get(field).texts().stream())
+                .map(line -> "  " + EscapedText.line(line))
+                .toList();
+        if (dryRun) {
+            if (json()) {
+                terminal().json(answer);
+            } else {
+                terminal().line(changes.isEmpty() ? "Nothing would change in " + id + "." : "Would update " + id + ":");
+                changes.forEach(terminal()::line);
+            }
+            return;
         }
+        Optional<InstalledApps> started =
+                waitOptions.waits() ? Optional.of(InstalledApps.read(client(), id)) : Optional.empty();
+        if (!json()) {
+            changes.forEach(terminal()::note);
+        }
+        before.ifPresent(this::warnOfGap);
+
+        started.ifPresent(apps -> apps.await(context(), client(), waitOptions.limit()));
         if (json()) {
             terminal().json(answer);
             return;
@@ -99,8 +121,10 @@ final class PackageUpdate extends ApiCommand {
 
     private Json update(InstalledPackage installed) {
         String target = given.none() && version.isEmpty() && !replace ? newest(installed) : version;
-        return client().packages()
-                .update(new Packages.Update(installed.appId(), target, given.read(context()), replace));
+        Packages.Update update = new Packages.Update(installed.appId(), target, given.read(context()), replace);
+        return dryRun
+                ? client().packages().planUpdate(update, resetInstances)
+                : client().packages().update(update, resetInstances);
     }
 
     /** The default version in the repositories, unless it is an earlier one. */

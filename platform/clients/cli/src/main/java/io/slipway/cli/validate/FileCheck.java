@@ -1,10 +1,10 @@
 package io.slipway.cli.validate;
 
-import io.slipway.compose.file.Selection;
 import io.slipway.cli.command.ClusterFileRules;
 import io.slipway.cli.connection.Context;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
+import io.slipway.compose.file.Selection;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
 import io.slipway.definitions.file.ClusterCheck;
@@ -98,7 +98,9 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         if (chosen == null || !chosen.files().contains(path) || chosen.files().equals(Project.filesIn(folder))) {
             return ComposeImport.group(context, withBase(text, named), List.of(), variables, notes);
         }
-        List<SourceText> texts = chosen.files().stream().map(file -> Definition.text(context, file.toString())).toList();
+        List<SourceText> texts = chosen.files().stream()
+                .map(file -> Definition.text(context, file.toString()))
+                .toList();
         return ComposeImport.group(context, texts, chosen.envFiles(), variables, notes);
     }
 

@@ -23,7 +23,8 @@ record Consistency(Yaml model, Notes notes) {
             notes.others(volume, "name external driver driver_opts " + Notes.EXTENSION, "labels");
             notes.others(volume.get(Notes.EXTENSION), "size");
             if (volume.get("external").isMap() || Quantities.flag(volume.get("external"))) {
-                List.of("driver", "driver_opts").forEach(field -> notes.attempt(() -> either(volume, field, "external")));
+                List.of("driver", "driver_opts")
+                        .forEach(field -> notes.attempt(() -> either(volume, field, "external")));
             }
         }
         for (String section : List.of("secrets", "configs")) {
@@ -36,8 +37,19 @@ record Consistency(Yaml model, Notes notes) {
 
     private void values(Yaml service) {
         oneOf(service.get("restart"), "false|on-failure:[0-9]+", "no", "always", "on-failure", "unless-stopped");
-        oneOf(service.get("deploy", "restart_policy", "condition"), "no|always|unless-stopped", "none", "on-failure", "any");
-        oneOf(service.get("pull_policy"), "if_not_present|refresh|daily|weekly|every_.+", "always", "never", "missing", "build");
+        oneOf(
+                service.get("deploy", "restart_policy", "condition"),
+                "no|always|unless-stopped",
+                "none",
+                "on-failure",
+                "any");
+        oneOf(
+                service.get("pull_policy"),
+                "if_not_present|refresh|daily|weekly|every_.+",
+                "always",
+                "never",
+                "missing",
+                "build");
         oneOf(service.get("deploy", "mode"), "", "replicated", "global", "replicated-job");
         oneOf(service.get("deploy", "update_config", "order"), "", "start-first", "stop-first");
         oneOf(service.get("cgroup"), "", "host", "private");
@@ -71,17 +83,23 @@ record Consistency(Yaml model, Notes notes) {
                         + Notes.nearest(name, declared.keySet())));
             }
         });
-        if (!service.get("networks").fields().isEmpty() && !service.get("network_mode").text().isEmpty()) {
+        if (!service.get("networks").fields().isEmpty()
+                && !service.get("network_mode").text().isEmpty()) {
             either(service, "network_mode", "networks");
         }
         either(service.get("build"), "dockerfile", "dockerfile_inline");
         Yaml replicas = service.get("deploy", "replicas");
         Yaml resources = service.get("deploy", "resources");
         same(service, "scale", replicas, one -> Quantities.count(one, 1));
-        same(service, "cpus", resources.get("limits", "cpus"), one -> Quantities.decimal(one).doubleValue());
+        same(
+                service,
+                "cpus",
+                resources.get("limits", "cpus"),
+                one -> Quantities.decimal(one).doubleValue());
         same(service, "mem_limit", resources.get("limits", "memory"), Quantities::mebibytes);
         same(service, "mem_reservation", resources.get("reservations", "memory"), Quantities::mebibytes);
-        if (service.has("container_name") && Quantities.count(service.has("scale") ? service.get("scale") : replicas, 1) > 1) {
+        if (service.has("container_name")
+                && Quantities.count(service.has("scale") ? service.get("scale") : replicas, 1) > 1) {
             throw service.get("container_name").wrong("replicas cannot share a container_name; remove it");
         }
     }
@@ -93,7 +111,9 @@ record Consistency(Yaml model, Notes notes) {
     }
 
     private static void same(Yaml service, String field, Yaml inDeploy, Function<Yaml, Number> read) {
-        if (service.has(field) && !inDeploy.isNull() && !read.apply(service.get(field)).equals(read.apply(inDeploy))) {
+        if (service.has(field)
+                && !inDeploy.isNull()
+                && !read.apply(service.get(field)).equals(read.apply(inDeploy))) {
             throw service.get(field)
                     .wrong("'" + field + "' is " + service.get(field).text() + ", but 'deploy' says " + inDeploy.text()
                             + "; remove one");

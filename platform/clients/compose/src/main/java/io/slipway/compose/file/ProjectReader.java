@@ -79,7 +79,8 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         }
         return Stream.of(folder.resolve(".env"))
                 .filter(Files::isRegularFile)
-                .filter(any -> !outer.getOrDefault("COMPOSE_DISABLE_ENV_FILE", "").matches("(?i)1|t|true"))
+                .filter(any ->
+                        !outer.getOrDefault("COMPOSE_DISABLE_ENV_FILE", "").matches("(?i)1|t|true"))
                 .toList();
     }
 

@@ -24,7 +24,8 @@ public record Selection(List<Path> files, List<Path> envFiles) {
             return new Selection(Project.filesIn(folder), envFiles);
         }
         String separator = variables.getOrDefault("COMPOSE_PATH_SEPARATOR", "");
-        List<Path> files = Stream.of(named.split(Pattern.quote(separator.isEmpty() ? File.pathSeparator : separator), -1))
+        List<Path> files = Stream.of(
+                        named.split(Pattern.quote(separator.isEmpty() ? File.pathSeparator : separator), -1))
                 .map(name -> existing(folder, name))
                 .toList();
         // The folder of the first file is that of the project, but the variables that have led there win.
@@ -42,8 +43,12 @@ public record Selection(List<Path> files, List<Path> envFiles) {
     private static Path existing(Path folder, String name) {
         Path file = folder.resolve(name).normalize();
         if (!Files.isRegularFile(file)) {
-            throw new TextException("COMPOSE_FILE", 0, 0, "'" + name + "' is no file in "
-                    + folder.toAbsolutePath().normalize() + "; correct or unset the variable");
+            throw new TextException(
+                    "COMPOSE_FILE",
+                    0,
+                    0,
+                    "'" + name + "' is no file in " + folder.toAbsolutePath().normalize()
+                            + "; correct or unset the variable");
         }
         return file;
     }

@@ -40,7 +40,7 @@ public record Build(
                 build,
                 "context dockerfile dockerfile_inline args labels additional_contexts ssh target network shm_size"
                         + " cache_from cache_to extra_hosts platforms no_cache pull secrets tags",
- "isolation provenance sbom ulimits");
+                "isolation provenance sbom ulimits");
         List<String> arguments = options(build);
         if (service.has("platform") && !build.has("platforms")) {
             arguments.add("--platform=" + service.get("platform").text());

@@ -96,7 +96,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             if (alone) {
                 draft.parameter("dns", server.text(), server);
             } else {
-                notes.fail(service.get("dns").wrong("only the cluster's name server knows the other services; remove 'dns'"));
+                notes.fail(service.get("dns")
+                        .wrong("only the cluster's name server knows the other services; remove 'dns'"));
             }
         }
     }

@@ -47,7 +47,7 @@ final class Copies {
     private void addGrant(String section, Yaml grant, Project project) {
         notes.others(grant, "source target uid gid mode");
         Yaml source = project.declared(section, grant.get("source"));
-        
+
         Json file = attributes(grant, source);
         if (section.equals("secrets") || Mounts.isExternal(source)) {
             String name = grant.get("source").text();

@@ -68,8 +68,9 @@ public record HostNames(List<String> hosts, int port, boolean ofOption, Yaml fro
         if (target.edge().isEmpty()) {
             notes.fail(at.wrong("--host needs 'slipway package install edge'"));
         } else if (likely.size() != 1) {
-            notes.fail(at.wrong("--host would have no effect: " + (likely.isEmpty() ? "no port is" : "several ports are")
-                    + " published that it could be for; give the service " + REMEDY));
+            notes.fail(
+                    at.wrong("--host would have no effect: " + (likely.isEmpty() ? "no port is" : "several ports are")
+                            + " published that it could be for; give the service " + REMEDY));
         } else {
             Yaml port = likely.get(0);
             all.put(

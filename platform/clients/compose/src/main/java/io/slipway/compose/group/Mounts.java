@@ -71,7 +71,8 @@ record Mounts(
         Yaml bind = at.get("bind");
         notes.others(
                 bind.get("propagation").text().matches("r?private") ? bind.without("propagation") : bind,
-                "create_host_path", "selinux");
+                "create_host_path",
+                "selinux");
         notes.others(at.get("volume"), "", "nocopy labels");
         switch (at.get("type").text()) {
             case "bind" -> bind(mount);

@@ -34,7 +34,11 @@ record Networking(
 
     /** @param inferred the ports that its image exposes or that others call */
     void translate(Supplier<List<String>> inferred) {
-        service.get("networks").fields().values().forEach(network -> notes.others(network, "aliases", "ipv4_address ipv6_address priority gw_priority interface_name"));
+        service.get("networks")
+                .fields()
+                .values()
+                .forEach(network -> notes.others(
+                        network, "aliases", "ipv4_address ipv6_address priority gw_priority interface_name"));
         Yaml mode = service.get("network_mode");
         if (!mode.text().matches("|bridge|default|host|none")) {
             notes.fail(mode.wrong(
@@ -122,7 +126,10 @@ record Networking(
                 : Quantities.ports(port.get("published")).get(0);
         if (!target.isLocal() && !isForAll(port)) {
             if (outside > 0) {
-                leaveClosed(port, outside, "the file limits it to " + port.get("host_ip").text()
+                leaveClosed(
+                        port,
+                        outside,
+                        "the file limits it to " + port.get("host_ip").text()
                                 + (protocol.equals("tcp") ? "; " + forward(port) : ""));
             }
             unpublished(inside, protocol, port);
@@ -213,7 +220,8 @@ record Networking(
                         && other.protocol().equals(port.get("protocol").text()))
                 .findFirst();
         first.filter(other -> !other.app().equals(service.id()) || other.containerPort() != inside)
-                .ifPresent(other -> notes.fail(port.wrong("port " + outside + " is published for " + other.app() + " already; choose another")));
+                .ifPresent(other -> notes.fail(port.wrong(
+                        "port " + outside + " is published for " + other.app() + " already; choose another")));
         return first.isPresent();
     }
 
@@ -249,8 +257,8 @@ record Networking(
                             : "edge only serves TCP, so it needs the container network: 'slipway network on'");
         }
         if (edge == null) {
-            return Optional.of("that needs 'slipway package install edge'"
-                    + (needs.allPorts() ? " or 'mode: host'" : ""));
+            return Optional.of(
+                    "that needs 'slipway package install edge'" + (needs.allPorts() ? " or 'mode: host'" : ""));
         }
         if (outside == edge.httpsPort() && (!needs.allPorts() || speaksHttp(port, inside))) {
             return Optional.of("edge ends TLS there; give edge the certificate, or choose another port");

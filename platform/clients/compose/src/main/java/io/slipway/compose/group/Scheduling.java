@@ -26,7 +26,10 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
 
     void translate() {
         Yaml deploy = service.get("deploy");
-        notes.others(deploy, "mode replicas resources restart_policy update_config placement labels", "rollback_config endpoint_mode");
+        notes.others(
+                deploy,
+                "mode replicas resources restart_policy update_config placement labels",
+                "rollback_config endpoint_mode");
         deploy.get("labels").fields().forEach((name, value) -> draft.label(name, value.text(), value));
         notes.attempt(() -> resources(deploy.get("resources")));
         notes.attempt(() -> placement(deploy.get("placement")));
@@ -84,7 +87,6 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
         Yaml mode = deploy.get("mode");
         if (mode.text().equals("global")) {
             draft.set("everyNode", Json.of(!target.isLocal()), mode);
-        
         }
         if (!service.get(Service.EXTENSION).has("autoscale")) {
             draft.set("instances", Json.of(Quantities.count(service.replicas(), 1)), service.replicas());

@@ -1,12 +1,10 @@
 package io.slipway.compose.group;
 
-import java.util.regex.Pattern;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Quantities;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.runtime.words.Suggestions;
 import io.slipway.yaml.Place;
 import io.slipway.yaml.Yaml;
 import java.nio.file.Path;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ public final class Translation {
     private static final String FIELDS = String.join(
             " ",
             "image build platform pull_policy profiles depends_on attach",
- Service.EXTENSION,
+            Service.EXTENSION,
             ContainerSettings.FIELDS,
             Scheduling.FIELDS,
             Copies.FIELDS,
@@ -200,8 +199,8 @@ public final class Translation {
                 .forEach(this::refuseUseOf);
         List<Set<String>> joined = services.stream()
                 .filter(service -> !service.get("network_mode").text().matches("host|none"))
-.map(service -> service.get("networks").fields().keySet())
-.map(names -> names.isEmpty() ? Set.of("default") : names)
+                .map(service -> service.get("networks").fields().keySet())
+                .map(names -> names.isEmpty() ? Set.of("default") : names)
                 .toList();
         if (joined.stream().anyMatch(one -> joined.stream().anyMatch(other -> Collections.disjoint(one, other)))) {
             throw networks.wrong("networks do not keep services apart here: each one reaches all others. If they may,"
@@ -300,7 +299,9 @@ public final class Translation {
         at.fields()
                 .values()
                 .forEach(how -> notes.others(
-                        Quantities.flag(how.get("restart")) ? how : how.without("restart"), "condition required", "restart"));
+                        Quantities.flag(how.get("restart")) ? how : how.without("restart"),
+                        "condition required",
+                        "restart"));
         services.stream()
                 .filter(other -> service.needs().contains(other.name()) && (service.isJob() || !other.isJob()))
                 .map(Service::id)

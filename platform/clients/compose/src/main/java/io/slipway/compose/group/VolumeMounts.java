@@ -56,7 +56,7 @@ record VolumeMounts(Service service, Draft draft, Project project, Target target
     }
 
     void declared(Mount mount, Yaml declared) {
-        
+
         String key = mount.at().get("source").text();
         String engine = Mounts.name(declared, Mounts.isExternal(declared) ? key : engineName(key));
         if (Mounts.isExternal(declared)

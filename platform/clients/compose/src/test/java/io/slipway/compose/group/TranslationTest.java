@@ -32,7 +32,8 @@ class TranslationTest {
     private Translation translate(Target target, String services) {
         SourceText text = new SourceText(
                 "c.yaml",
-                "services:\n" + services.indent(2) + "volumes: {data: , other: }\nsecrets: {pw: {environment: PW}}" + "\nnetworks: {back: }");
+                "services:\n" + services.indent(2) + "volumes: {data: , other: }\nsecrets: {pw: {environment: PW}}"
+                        + "\nnetworks: {back: }");
         return Translation.of(
                 Project.read(
                         new Project.Sources(List.of(text), folder, List.of(), Map.of("PW", "sesame"), List.of()),
@@ -116,14 +117,17 @@ class TranslationTest {
                         "hostPath:" + folder.resolve("src"),
                         "key:volume,value:/app/node_modules",
                         "minimumHealthCapacity:0");
-        assertThatThrownBy(() -> app(TEAM, volumes)).hasMessageContainingAll("c.yaml:2", "nothing written", "/app: copy");
+        assertThatThrownBy(() -> app(TEAM, volumes))
+                .hasMessageContainingAll("c.yaml:2", "nothing written", "/app: copy");
         String copied = volumes + ", x-slipway: {mounts: {/app: copy}}";
-        assertThat(app(TEAM, copied)).contains("files:[{path:/app/main.js,content:code}]",
+        assertThat(app(TEAM, copied))
+                .contains(
+                        "files:[{path:/app/main.js,content:code}]",
                         "volumes:[{containerPath:/data,mode:RW,persistent:{size:256}}]");
         write("src/large", "x".repeat(2 << 20));
         assertThatThrownBy(() -> app(TEAM, volumes)).hasMessageContainingAll("c.yaml:2", "cannot be copied");
         assertThatThrownBy(() -> app(TEAM, "build: src, " + volumes)).hasMessageContaining("With 'copy'");
-assertThat(app(TEAM, "build: src, " + copied)).doesNotContain("files");
+        assertThat(app(TEAM, "build: src, " + copied)).doesNotContain("files");
     }
 
     @Test
@@ -260,8 +264,9 @@ assertThat(app(TEAM, "build: src, " + copied)).doesNotContain("files");
                 """);
 
         assertThat(String.join("\n", notes.lines()))
-                .hasLineCount(3).contains(":4: 'develop'", ":6: 'rollback_config'", ":8: 'ipv4_address'");
-assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
+                .hasLineCount(3)
+                .contains(":4: 'develop'", ":6: 'rollback_config'", ":8: 'ipv4_address'");
+        assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
                 .hasToString("c.yaml:10");
     }
 
@@ -407,11 +412,9 @@ assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
             quoteCharacter = '`',
             value = {
                 "image: mysql, scale: 2 | /var/lib/mysql is lost whenever it restarts",
-                        
                 "image: i, volumes: ['/etc/localtime:/etc/localtime:ro'] | the variable TZ",
-                        
                 "image: i, environment: [A = b] | write NAME=VALUE",
-                        "image: i, ports: [{target: 1, published: 81, mode: host}] | 'host' has no effect",
+                "image: i, ports: [{target: 1, published: 81, mode: host}] | 'host' has no effect",
                 "build: ., pull_policy: always | is always built"
             })
     void runsForATeamWithANote(String fields, String note) {
@@ -423,10 +426,8 @@ assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
     @Test
     void pointsToTheSampleOfAMissingFile() throws IOException {
         write("a.env.example", "");
-        
 
         assertThatThrownBy(() -> app(LAPTOP, "env_file: a.env")).hasMessageContaining("copy a.env.example");
-        
     }
 
     @ParameterizedTest

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
  */
 record ClusterFacts(
         String group,
- boolean isAssumed,
- boolean local,
+        boolean isAssumed,
+        boolean local,
         boolean confined,
         boolean allPorts,
         List<App> present,
@@ -54,8 +54,8 @@ record ClusterFacts(
     static ClusterFacts assumed(Project project, ComposeFiles options, boolean allPorts) {
         return new ClusterFacts(
                 options.group(project, List.of()),
- true,
- false,
+                true,
+                false,
                 false,
                 allPorts,
                 List.of(),
@@ -81,8 +81,8 @@ record ClusterFacts(
                 && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK));
         boolean virtual = local && attribute(nodes, "container-vm").contains("lima");
         return new ClusterFacts(
- group,
- false,
+                group,
+                false,
                 local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
                 client.network().status().get("allPorts").flag(false),

@@ -10,7 +10,6 @@ import io.slipway.compose.group.GroupVolumes;
 import io.slipway.compose.group.ImageFacts;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
-import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import java.io.IOException;
@@ -140,7 +139,8 @@ record ClusterTarget(
         TranslatedDefinition translated = TranslatedDefinition.of(app, Kind.APP);
         translated.faults().stream()
                 // The translation itself has refused unknown fields at the top.
-                .filter(fault -> fault.preventsTranslation() || (fault.isUnknown() && fault.path().steps().size() > 1))
+                .filter(fault -> fault.preventsTranslation()
+                        || (fault.isUnknown() && fault.path().steps().size() > 1))
                 .forEach(fault -> faults.accept(fault.path().steps().get(0).toString(), "x-slipway" + fault.inWords()));
         return translated.json();
     }

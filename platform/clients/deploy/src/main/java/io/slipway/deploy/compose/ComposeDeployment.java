@@ -1,6 +1,5 @@
 package io.slipway.deploy.compose;
 
-import io.slipway.deploy.watch.Rollout;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -15,7 +14,7 @@ import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.Event;
-import io.slipway.deploy.watch.Poller;
+import io.slipway.deploy.watch.Rollout;
 import io.slipway.runtime.text.SourceText;
 import java.time.Duration;
 import java.util.HashMap;
@@ -95,7 +94,9 @@ public final class ComposeDeployment {
                             + " has left the file, but still writes to a mount of a new service;"
                             + " add --remove-orphans, which stops it first and keeps the data.");
                 });
-        if (request.options.strict() && !request.removeOrphans && !planned.orphans().isEmpty()) {
+        if (request.options.strict()
+                && !request.removeOrphans
+                && !planned.orphans().isEmpty()) {
             throw DeployException.invalid("--strict allows no apps that have left the file: "
                     + String.join(", ", planned.orphans()) + "; add --remove-orphans.");
         }
@@ -131,7 +132,6 @@ public final class ComposeDeployment {
         }
     }
 
-    
     private void warnOfPasswords(Patience patience) {
         PlainPasswords.in(translation.group())
                 .filter(any -> patience.retry(() -> ClusterFacts.ifOffered(() -> client.hasFeature("auth"), false)))

@@ -1,9 +1,8 @@
 package io.slipway.deploy.compose;
 
-import io.slipway.compose.file.Selection;
-import java.util.ArrayList;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
+import io.slipway.compose.file.Selection;
 import io.slipway.compose.group.Ids;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
@@ -13,12 +12,12 @@ import io.slipway.runtime.text.TextException;
 import java.io.File;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +54,9 @@ public record ComposeFiles(
                 throw DeployException.invalid("'" + file + "' is a folder without compose.yaml; name a file.");
             }
             ofVariables = texts.isEmpty() ? found.envFiles() : ofVariables;
-            found.files().forEach(path -> texts.add(Definition.text(caller, path.normalize().toString())));
+            found.files()
+                    .forEach(path ->
+                            texts.add(Definition.text(caller, path.normalize().toString())));
         }
         return new Found(texts, new ComposeFiles(group, ofVariables, profiles, hosts, strict));
     }
@@ -96,7 +97,10 @@ public record ComposeFiles(
         String named = project.variables().get("COMPOSE_FILE");
         if (files.size() == 1 && named != null && !Path.of(named).endsWith(String.valueOf(first.getFileName()))) {
             caller.note("COMPOSE_FILE is not followed, as with 'docker compose -f'; name the folder to follow it.");
-        } else if (files.size() == 1 && named == null && usual.size() == 2 && usual.get(0).equals(first)) {
+        } else if (files.size() == 1
+                && named == null
+                && usual.size() == 2
+                && usual.get(0).equals(first)) {
             caller.note(usual.get(1) + " is not read, as with 'docker compose -f'; name the folder to read both.");
         }
         return project;

@@ -1,6 +1,5 @@
 package io.slipway.deploy.compose;
 
-import java.nio.file.Path;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
@@ -10,6 +9,7 @@ import io.slipway.compose.group.Translation;
 import io.slipway.definitions.file.Definition;
 import io.slipway.deploy.Caller;
 import io.slipway.runtime.text.SourceText;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class ComposeImport {
             boolean network) {
         Notes notes = new Notes();
         ComposeFiles.Found found = options.find(caller, files, variables);
- Project project = found.options().read(caller, found.texts(), variables, notes);
+        Project project = found.options().read(caller, found.texts(), variables, notes);
         ClusterFacts facts = cluster.get()
                 .map(client -> ClusterFacts.of(client, project, options))
                 .orElseGet(() -> ClusterFacts.assumed(project, options, network));
@@ -48,7 +48,8 @@ public final class ComposeImport {
     }
 
     /** The group that these files become on an installed cluster with edge. No cluster is asked. */
-    public static Definition group(Caller caller, List<SourceText> texts, List<Path> envFiles, Map<String, String> variables, Notes notes) {
+    public static Definition group(
+            Caller caller, List<SourceText> texts, List<Path> envFiles, Map<String, String> variables, Notes notes) {
         ComposeFiles usual = new ComposeFiles(null, envFiles, List.of(), List.of(), false);
         Project project = usual.read(caller, texts, variables, notes);
         Translation translation =

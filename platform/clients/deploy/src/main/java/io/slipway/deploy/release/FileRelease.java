@@ -46,7 +46,7 @@ public record FileRelease(Releaser releaser, Choices chosen) {
                     new ComposeDeployment.Request(
                             texts,
                             values,
- found.options(),
+                            found.options(),
                             chosen.registry,
                             chosen.removeOrphans,
                             releaser.terms().dryRun()),

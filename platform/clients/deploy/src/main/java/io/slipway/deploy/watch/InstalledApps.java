@@ -1,12 +1,12 @@
 package io.slipway.deploy.watch;
 
-import io.slipway.client.ClientException;
-import java.time.Duration;
-import io.slipway.deploy.Caller;
 import io.slipway.client.App;
 import io.slipway.client.Change;
+import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.deploy.Caller;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +31,16 @@ public record InstalledApps(String id, List<String> apps, Change change) {
     /** As they are now, which is right after a change. */
     public static InstalledApps read(SlipwayClient client, String id) {
         List<String> ids = of(client, id);
-        List<App> apps = ids.stream().flatMap(one -> client.apps().find(one).stream()).toList();
+        List<App> apps =
+                ids.stream().flatMap(one -> client.apps().find(one).stream()).toList();
         return new InstalledApps(
                 id,
                 ids,
                 new Change(
-                        apps.stream().flatMap(app -> app.deployments().stream()).findFirst().orElse(""),
+                        apps.stream()
+                                .flatMap(app -> app.deployments().stream())
+                                .findFirst()
+                                .orElse(""),
                         apps.stream().map(App::version).max(String::compareTo).orElse("")));
     }
 
@@ -54,7 +58,8 @@ public record InstalledApps(String id, List<String> apps, Change change) {
             return client.packages().resolvedOptions(id).fields().values().stream()
                     .flatMap(section -> section.get("app").text().stream())
                     .map(Apps::absolute)
-                    .filter(app -> app.matches("(/[a-z0-9][a-z0-9.-]*)+") && client.apps().find(app).isPresent())
+                    .filter(app -> app.matches("(/[a-z0-9][a-z0-9.-]*)+")
+                            && client.apps().find(app).isPresent())
                     .toList();
         } catch (ClientException e) {
             return List.of();

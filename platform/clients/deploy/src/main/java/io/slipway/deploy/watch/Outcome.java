@@ -30,11 +30,11 @@ record Outcome(SlipwayClient client, Change change) {
     }
 
     private boolean isOnlyAutoscaled(App app) {
-        if (app.json().get("autoscale").fields().isEmpty()
-                || configured(app).compareTo(change.version()) > 0) {
+        if (app.json().get("autoscale").fields().isEmpty() || configured(app).compareTo(change.version()) > 0) {
             return false;
         }
-        List<String> versions = app.isPod() ? client.pods().versions(app.id()) : client.apps().versions(app.id());
+        List<String> versions =
+                app.isPod() ? client.pods().versions(app.id()) : client.apps().versions(app.id());
         return versions.stream()
                 .filter(version -> version.compareTo(change.version()) <= 0)
                 .findFirst()
@@ -43,7 +43,9 @@ record Outcome(SlipwayClient client, Change change) {
     }
 
     private Json withoutScale(App app, String version) {
-        Json json = app.isPod() ? client.pods().version(app.id(), version) : client.apps().version(app.id(), version);
+        Json json = app.isPod()
+                ? client.pods().version(app.id(), version)
+                : client.apps().version(app.id(), version);
         return json.with("version", Json.MISSING)
                 .with("instances", Json.MISSING)
                 .with("scaling", Json.MISSING)

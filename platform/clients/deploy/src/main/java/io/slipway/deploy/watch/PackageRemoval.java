@@ -1,13 +1,13 @@
 package io.slipway.deploy.watch;
 
-import io.slipway.definitions.DeployException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.slipway.client.ClientException;
 import io.slipway.client.Packages;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Waits for the end of removed packages: the scheduler no longer lists them, but keeps their ids until their tasks have
@@ -17,7 +17,7 @@ public record PackageRemoval(Caller caller, SlipwayClient client, Duration limit
 
     /** Waits until the tasks of the app or group {@code id} have stopped. */
     public void await(String id) {
- AtomicBoolean wasGone = new AtomicBoolean();
+        AtomicBoolean wasGone = new AtomicBoolean();
         new Poller(caller)
                 .until(
                         id + " to stop",
@@ -34,7 +34,8 @@ public record PackageRemoval(Caller caller, SlipwayClient client, Duration limit
         if (wasGone.getAndSet(gone) && !gone) {
             throw new DeployException(id + " is back: its removal was cancelled, or it was installed again.");
         }
-        return gone && client.deployments().list().stream()
+        return gone
+                && client.deployments().list().stream()
                         .flatMap(deployment -> deployment.affectedApps().stream())
                         .noneMatch(app -> app.equals(id) || app.startsWith(id + "/"));
     }

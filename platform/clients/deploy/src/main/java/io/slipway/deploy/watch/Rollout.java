@@ -1,6 +1,5 @@
 package io.slipway.deploy.watch;
 
-import java.util.stream.Stream;
 import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.Deployment;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Waits until a change is in effect. The end of its deployment does not show that: it may have been cancelled. */
 public final class Rollout {
@@ -57,10 +57,16 @@ public final class Rollout {
                         id.isEmpty() ? String.join(", ", apps) : "deployment " + id,
                         limit,
                         () -> poll(id, apps, used),
-                        () -> String.join("\n", obstacles(new Obstacles(client, caller.clock().now()), shown))
+                        () -> String.join(
+                                        "\n",
+                                        obstacles(
+                                                new Obstacles(
+                                                        client, caller.clock().now()),
+                                                shown))
                                 + (id.isEmpty()
                                         ? ""
-                                        : "\nIt is still running; cancel it with 'slipway deployment cancel " + id + "'."));
+                                        : "\nIt is still running; cancel it with 'slipway deployment cancel " + id
+                                                + "'."));
     }
 
     /** @param used other apps without which these cannot start; the progress says what is wrong with them */
@@ -199,9 +205,7 @@ public final class Rollout {
     }
 
     private Optional<String> waiting(App app) {
-        if (app.running() + app.staged() >= app.wanted()) {
-            return Optional.empty();
-        }
+
         return client.queue()
                 .find(app.id())
                 .filter(entry -> entry.count() > 0)

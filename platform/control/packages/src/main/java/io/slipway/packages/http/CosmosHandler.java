@@ -11,6 +11,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
@@ -73,14 +74,22 @@ public final class CosmosHandler implements HttpHandler {
             .passes(Route.passed("POST", "/package/repository/list", Need.VIEW, "the list of repositories")
                     .shows(Shows.NO_DEFINITIONS))
             .passes(Route.passed("POST", "/package/install|uninstall", Need.DEVELOP, "packages: by the id of the app"))
+            .passes(Route.passed("POST", "/package/plan", Need.DEVELOP, "trying an installation: by the id of the app"))
             .passes(Route.passed(
                     "POST", "/package/repository/add|delete", Need.OPERATE, "changing the list of repositories"))
-            .passes(Route.passed("POST", "/cosmos/service/describe", Need.VIEW, "reading about a service")
+            .passes(Route.passed(
+                            "POST",
+                            "/cosmos/service/describe|plan",
+                            Need.VIEW,
+                            "reading about a service, or its update")
                     .shows(Shows.OWN))
             .passes(Route.passed("POST", "/cosmos/service/update", Need.DEVELOP, "changing a service: by its id"));
 
     public static final List<Meter> METERS =
             List.of(Meter.counter("packages.requests", "Calls of the package API.", "path", "status"));
+
+    /** The field of a response that has the version for {@code If-Match}, which is also its {@code ETag}. */
+    static final String VERSION = "serviceVersion";
 
     private static final Logger LOG = LoggerFactory.getLogger(CosmosHandler.class);
     private static final Rpc CAPABILITIES = new Rpc("", List.of(MediaTypes.CAPABILITIES));
@@ -130,6 +139,7 @@ public final class CosmosHandler implements HttpHandler {
         rpc("/package/describe", Rpc.ofPackage("describe", 3, 2), packages::describe);
         rpc("/package/render", Rpc.ofPackage("render", 1), packages::render);
         rpc("/package/install", Rpc.ofPackage("install", 2, 1), packages::install);
+        rpc("/package/plan", Rpc.ofPackage("plan", 1), packages::plan);
         rpc("/package/uninstall", Rpc.ofPackage("uninstall", 1), packages::uninstall);
         rpc("/package/list", Rpc.ofPackage("list", 1), packages::list);
         RepositoryApi repository = new RepositoryApi(repositories);
@@ -141,6 +151,7 @@ public final class CosmosHandler implements HttpHandler {
             rpc(prefix + "/describe", Rpc.ofService("describe"), service::describe);
             rpc(prefix + "/update", Rpc.ofService("update"), service::update);
         }
+        rpc("/cosmos/service/plan", Rpc.ofService("plan"), service::dryRun);
         router.on(
                 "GET",
                 "/package/locks/{sha256}",
@@ -194,7 +205,14 @@ public final class CosmosHandler implements HttpHandler {
                     List<String> warnings = new CopyOnWriteArrayList<>();
                     return call.answer(
                                     http.with(Caller.class, Caller.of(http, warnings::add)), rpc.body(http), mediaType)
-                            .thenApply(json -> Rpc.answer(mediaType, json).withWarnings(warnings));
+                            .thenApply(json -> {
+                                HttpResponse.Full answer =
+                                        Rpc.answer(mediaType, json).withWarnings(warnings);
+                                return json.has(VERSION)
+                                        ? Precondition.tagged(
+                                                answer, json.path(VERSION).asText())
+                                        : answer;
+                            });
                 }));
     }
 

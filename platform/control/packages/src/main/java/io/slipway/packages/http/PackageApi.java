@@ -193,7 +193,7 @@ final class PackageApi {
                                 return CompletableFuture.completedFuture(
                                         installed(definition, null, definition.postInstallNotes(), urls));
                             }
-                            return create(Caller.of(http), requested, request)
+                            return create(Caller.of(http), requested, request, false)
                                     .thenApply(made -> first
                                             ? installedV1(definition, made.id)
                                             : installed(definition, made.id, made.notes, urls));
@@ -202,18 +202,27 @@ final class PackageApi {
                 .thenApply(answer -> answer);
     }
 
-    private record Created(String id, Optional<String> notes) {}
+    /** Runs the checks of {@link #install}, and changes nothing. An extension of Cosmos' API. */
+    CompletableFuture<JsonNode> plan(HttpRequest http, ObjectNode body, String type) {
+        InstallRequest request = InstallRequest.from(body);
+        return requested(request)
+                .thenComposeAsync(requested -> create(Caller.of(http), requested, request, true), worker)
+                .thenApply(made -> JSON.objectNode().put("appId", made.id).set("marathonJson", made.rendered));
+    }
 
-    private CompletableFuture<Created> create(Caller caller, Requested requested, InstallRequest request) {
+    private record Created(String id, ObjectNode rendered, Optional<String> notes) {}
+
+    private CompletableFuture<Created> create(
+            Caller caller, Requested requested, InstallRequest request, boolean dryRun) {
         return connected(requested.order(request, caller), caller)
                 .thenComposeAsync(
                         order -> {
                             ObjectNode rendered = requested.render(order);
                             Optional<String> notes = Rendering.notes(order);
                             return connections
-                                    .prepareLogin(caller, rendered, false)
-                                    .thenCompose(done -> services.install(caller, rendered))
-                                    .thenApply(id -> new Created(id, notes));
+                                    .prepareLogin(caller, rendered, false, dryRun)
+                                    .thenCompose(done -> services.install(caller, rendered, dryRun))
+                                    .thenApply(id -> new Created(id, rendered, notes));
                         },
                         worker);
     }

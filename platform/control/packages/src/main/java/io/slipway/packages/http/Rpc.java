@@ -10,6 +10,7 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.MediaType;
 import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.replication.FormatLevelException;
@@ -128,6 +129,9 @@ record Rpc(String request, List<String> responses) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
+        }
+        if (cause instanceof HttpError refusal) {
+            return refusal.answer();
         }
         CosmosError error = errorOf(cause);
         Headers headers = Headers.of("Content-Type", MediaTypes.ERROR);

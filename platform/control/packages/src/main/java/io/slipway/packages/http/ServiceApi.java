@@ -1,6 +1,7 @@
 package io.slipway.packages.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
@@ -9,6 +10,8 @@ import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.cosmosapi.ServiceDescribeRequest;
 import io.slipway.cosmosapi.ServiceUpdateRequest;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.Precondition;
+import io.slipway.packages.install.AppChanges;
 import io.slipway.packages.install.Caller;
 import io.slipway.packages.install.Connections;
 import io.slipway.packages.install.Installed;
@@ -29,7 +32,10 @@ import io.slipway.packages.repository.StoredPackage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +52,9 @@ final class ServiceApi {
     private final Services services;
     private final Connections connections;
     private final Executor worker;
+
+    /** An update writes what it has merged with the options that it has read, so no other may come between. */
+    private final Set<String> updating = ConcurrentHashMap.newKeySet();
 
     ServiceApi(Repositories repositories, Services services, Connections connections, Executor worker) {
         this.repositories = repositories;
@@ -66,6 +75,7 @@ final class ServiceApi {
         PackageDefinition current = current(installed, catalog);
         ObjectNode json = JSON.objectNode();
         json.set("package", urls.rewritten(current.json()));
+        json.put(CosmosHandler.VERSION, installed.version());
         upgrades(current, catalog).forEach(json.putArray("upgradesTo")::add);
         downgrades(current, catalog).forEach(json.putArray("downgradesTo")::add);
         installed.options().ifPresent(options -> {
@@ -100,12 +110,40 @@ final class ServiceApi {
     }
 
     CompletableFuture<JsonNode> update(HttpRequest http, ObjectNode body, String type) {
+        String id = "/" + ServiceUpdateRequest.from(body).appId().replaceFirst("^/", "");
+        if (!updating.add(id)) {
+            throw new CosmosException(CosmosError.of(
+                            "UpdateInProgress", "Service [" + id + "] is being updated by another request; try again")
+                    .withStatus(409));
+        }
+        return CompletableFuture.completedFuture(Mode.UPDATE)
+                .thenCompose(mode -> run(http, body, mode))
+                .whenComplete((answer, failure) -> updating.remove(id));
+    }
+
+    /** Answers as {@link #update} would, and changes nothing. An extension of Cosmos' API. */
+    CompletableFuture<JsonNode> dryRun(HttpRequest http, ObjectNode body, String type) {
+        return run(http, body, body.path("optionsOnly").asBoolean() ? Mode.CHECK_OPTIONS : Mode.CHECK);
+    }
+
+    private enum Mode {
+        UPDATE,
+        CHECK,
+        /** For a caller that will first create what the apps need, such as secrets. */
+        CHECK_OPTIONS
+    }
+
+    private CompletableFuture<JsonNode> run(HttpRequest http, ObjectNode body, Mode mode) {
         ServiceUpdateRequest request = ServiceUpdateRequest.from(body);
-        ResourceUrls urls = ResourceUrls.of(http);
-        return services.get(Caller.of(http), request.appId())
-                .thenCombine(repositories.catalog(), (installed, catalog) -> plan(installed, catalog, request))
-                .thenComposeAsync(plan -> connected(Caller.of(http), plan), worker)
-                .thenComposeAsync(plan -> execute(Caller.of(http), plan, plan.sent, urls), worker);
+        boolean reset = body.path("resetInstances").asBoolean();
+        Caller caller = Caller.of(http);
+        return services.get(caller, request.appId())
+                .thenCombine(repositories.catalog(), (installed, catalog) -> {
+                    Precondition.of(http).check("the package at " + installed.id(), Optional.of(installed.version()));
+                    return plan(installed, catalog, request);
+                })
+                .thenComposeAsync(plan -> connected(caller, plan), worker)
+                .thenComposeAsync(plan -> execute(caller, plan, mode, reset, ResourceUrls.of(http)), worker);
     }
 
     private record Plan(
@@ -212,59 +250,53 @@ final class ServiceApi {
                                 + " options and replace=true")));
     }
 
-    private CompletableFuture<JsonNode> execute(
-            Caller caller, Plan plan, @Nullable ObjectNode given, ResourceUrls urls) {
+    private CompletableFuture<JsonNode> execute(Caller caller, Plan plan, Mode mode, boolean reset, ResourceUrls urls) {
         ObjectNode resolved = OptionsSchema.resolve(plan.target, plan.options);
         plan.installed
                 .options()
                 .ifPresent(options -> plan.target.config().ifPresent(config -> {
                     ObjectNode before = withDefaults(plan.current, options);
                     FixedOptions.check(config, before, resolved);
-                    OptionRules.warnings(config, plan.replace ? Merging.defaults(config) : before, resolved, given)
+                    OptionRules.warnings(config, plan.replace ? Merging.defaults(config) : before, resolved, plan.sent)
                             .forEach(caller.warnings());
                     plan.current
                             .config()
                             .ifPresent(earlier -> KeptDefaults.warnings(earlier, config, plan.options)
                                     .forEach(caller.warnings()));
                 }));
+        String appId = appId(plan);
         ObjectNode rendered = FetchPins.add(
-                Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId(plan))),
+                Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId)),
                 plan.addresses);
-        if (!plan.replace) {
-            keepAddedNodes(plan, rendered);
+        ObjectNode stored = plan.installed.options().orElseGet(JSON::objectNode);
+        AppChanges apps = new AppChanges(plan.installed, renderedBefore(plan, appId), rendered);
+        if (!reset) {
+            apps.keepInstances(!AppChanges.ofOptions(stored, plan.options).isEmpty());
+        }
+        ObjectNode json = JSON.objectNode();
+        json.set("package", urls.rewritten(plan.target.json()));
+        json.set("resolvedOptions", resolved);
+        AppChanges.ofOptions(withDefaults(plan.current, stored), resolved)
+                .forEach(json.putArray("changedOptions")::add);
+        ArrayNode changes = json.putArray("changes");
+        if (!plan.current.version().equals(plan.target.version())) {
+            changes.add("version " + plan.current.version() + " -> " + plan.target.version());
+        }
+        apps.inWords().forEach(changes::add);
+        boolean dryRun = mode != Mode.UPDATE;
+        if (mode == Mode.CHECK_OPTIONS) {
+            return CompletableFuture.completedFuture(json.set("marathonJson", rendered));
         }
         boolean wasOpen = plan.installed.apps().stream().noneMatch(Logins::isRequired);
         return connections
-                .prepareLogin(caller, rendered, wasOpen)
-                .thenCompose(done -> services.update(caller, plan.installed, rendered))
-                .thenApply(deploymentId -> {
-                    ObjectNode json = JSON.objectNode();
-                    json.set("package", urls.rewritten(plan.target.json()));
-                    json.set("resolvedOptions", resolved);
-                    return json.put("marathonDeploymentId", deploymentId);
-                });
+                .prepareLogin(caller, rendered, wasOpen, dryRun)
+                .thenCompose(done -> services.update(caller, plan.installed, rendered, dryRun))
+                .thenApply(id -> dryRun ? json.set("marathonJson", rendered) : json.put("marathonDeploymentId", id));
     }
 
-    /** Nodes with data that were added by scaling the app stay, unless the update asks for fewer than before. */
-    private static void keepAddedNodes(Plan plan, ObjectNode rendered) {
-        if (plan.installed.group() || rendered.at("/container/volumes").findValue("persistent") == null) {
-            return;
-        }
-        int wanted = instances(rendered);
-        if (wanted >= instances(renderedBefore(plan))) {
-            rendered.put(
-                    "instances",
-                    Math.max(wanted, instances(plan.installed.apps().get(0))));
-        }
-    }
-
-    private static int instances(JsonNode app) {
-        return app.path("instances").asInt(1);
-    }
-
-    private static ObjectNode renderedBefore(Plan plan) {
+    private static ObjectNode renderedBefore(Plan plan, @Nullable String appId) {
         ObjectNode before = plan.installed.options().orElseGet(JSON::objectNode);
-        return Rendering.render(new Rendering.Order(plan.current, plan.sourceUri, before, null));
+        return Rendering.render(new Rendering.Order(plan.current, plan.sourceUri, before, appId));
     }
 
     /**
@@ -272,7 +304,7 @@ final class ServiceApi {
      * template sets the id, which must not change.
      */
     private static @Nullable String appId(Plan plan) {
-        String rendered = renderedBefore(plan).path("id").asText();
+        String rendered = renderedBefore(plan, null).path("id").asText();
         String absolute = rendered.startsWith("/") ? rendered : "/" + rendered;
         return absolute.equals(plan.installed.id()) ? null : plan.installed.id();
     }

@@ -54,8 +54,9 @@ public final class Connections {
      *
      * @param wasOpen whether it is installed without a login
      */
-    public CompletableFuture<Void> prepareLogin(Caller caller, ObjectNode rendered, boolean wasOpen) {
-        CompletableFuture<Void> provided = logins.provide(caller, rendered);
+    public CompletableFuture<Void> prepareLogin(Caller caller, ObjectNode rendered, boolean wasOpen, boolean dryRun) {
+        CompletableFuture<Void> provided =
+                dryRun ? CompletableFuture.completedFuture(null) : logins.provide(caller, rendered);
         return Logins.isRequired(rendered)
                 ? provided.thenCompose(done -> around(caller, Rendering.id(rendered), Stream.empty()))
                         .thenAccept(around -> around.checkClients(rendered, wasOpen))

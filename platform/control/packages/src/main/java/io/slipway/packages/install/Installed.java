@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.PackageDefinition;
+import io.slipway.http.Precondition;
 import io.slipway.json.Json;
 import io.slipway.packages.render.PackageLabels;
 import io.slipway.packages.repository.Catalog;
@@ -116,6 +117,12 @@ public record Installed(String id, boolean group, List<JsonNode> apps) {
     /** The user's options; empty if they were not stored. */
     public Optional<ObjectNode> options() {
         return PackageLabels.options(labels());
+    }
+
+    /** For {@code If-Match}. It changes with its options and its definition, but not when it is scaled. */
+    public String version() {
+        return Precondition.versionOf(labels().path(PackageLabels.OPTIONS).asText()
+                + labels().path(PackageLabels.DEFINITION).asText());
     }
 
     /** The names under which the apps register as Mesos frameworks. */

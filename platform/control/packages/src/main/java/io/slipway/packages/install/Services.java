@@ -22,9 +22,13 @@ public final class Services {
         this.marathon = new Upstream(marathon, "Marathon");
     }
 
-    /** Creates the rendered app or group, and returns its id. Fails with a {@link CosmosException}. */
-    public CompletableFuture<String> install(Caller caller, ObjectNode rendered) {
-        String collection = Rendering.isGroup(rendered) ? "/v2/groups" : "/v2/apps";
+    /**
+     * Creates the rendered app or group, and returns its id. Fails with a {@link CosmosException}.
+     *
+     * @param dryRun whether the scheduler only checks it
+     */
+    public CompletableFuture<String> install(Caller caller, ObjectNode rendered, boolean dryRun) {
+        String collection = (Rendering.isGroup(rendered) ? "/v2/groups" : "/v2/apps") + (dryRun ? "?dryRun=true" : "");
         String id = absolute(rendered.path("id").asText());
         return marathon.send(caller, "POST", collection, rendered)
                 .thenApply(answer -> absolute(answer.path("id").asText(id)))
@@ -59,7 +63,7 @@ public final class Services {
      * Updates an installed package to a newly rendered app or group, and returns the deployment id. It replaces
      * deployments that only change this package: the update may be the correction of one that cannot end.
      */
-    public CompletableFuture<String> update(Caller caller, Installed installed, ObjectNode rendered) {
+    public CompletableFuture<String> update(Caller caller, Installed installed, ObjectNode rendered, boolean dryRun) {
         String id = absolute(rendered.path("id").asText());
         if (!id.equals(installed.id()) || Rendering.isGroup(rendered) != installed.group()) {
             throw new CosmosException(CosmosError.of(
@@ -70,7 +74,7 @@ public final class Services {
                     .with("oldAppId", installed.id())
                     .with("newAppId", id));
         }
-        String path = installed.path() + "?partialUpdate=false";
+        String path = installed.path() + "?partialUpdate=false" + (dryRun ? "&dryRun=true" : "");
         return marathon.send(caller, "PUT", path, rendered)
                 .exceptionallyCompose(failure -> Upstream.statusOf(failure) != 409
                         ? CompletableFuture.failedFuture(failure)

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Describes a validation error: the option, its value and the expected one. The fields are those of Cosmos' validator,
@@ -16,6 +18,7 @@ import java.util.Objects;
  */
 final class OptionError {
     private static final int VALUE_SHOWN = 100;
+    private static final Pattern ONE_CLASS = Pattern.compile("\\^\\[((?:A-Z)?a-z0-9[ ,./:@_+]*-?)][*+]\\$");
 
     private OptionError() {}
 
@@ -74,7 +77,7 @@ final class OptionError {
                 is(field, value) + ", expected "
                         + (parent.path("exclusiveMaximum").asBoolean() ? "less than " : "at most ") + expectation;
             case "enum" -> is(field, value) + ", expected one of " + list(expectation);
-            case "pattern" -> is(field, value) + ", expected a match of the regular expression " + expectation.asText();
+            case "pattern" -> is(field, value) + ", expected " + form(expectation.asText(), parent);
             case "minLength" -> is(field, value) + ", expected at least " + expectation + " characters";
             case "maxLength" -> is(field, value) + ", expected at most " + expectation + " characters";
             case "minItems" -> is(field, value) + ", expected at least " + expectation + " items";
@@ -82,6 +85,24 @@ final class OptionError {
             case "multipleOf" -> is(field, value) + ", expected a multiple of " + expectation;
             default -> is(field, value) + ": " + error.getMessage();
         };
+    }
+
+    /** A pattern in words. The field {@code expected} of the error still has the pattern itself. */
+    private static String form(String pattern, JsonNode schema) {
+        Matcher simple = ONE_CLASS.matcher(pattern);
+        if (simple.matches()) {
+            String signs = simple.group(1).replaceAll("A-Z|a-z|0-9", "");
+            return "only " + (pattern.contains("A-Z") ? "letters" : "lower-case letters") + " and digits"
+                    + (signs.isEmpty() ? "" : ", and the characters '" + signs + "'");
+        }
+        if (pattern.contains("[a-z0-9-]+(/[a-z0-9-]+)*")) {
+            return "a path of lower-case letters, digits and '-', such as " + (pattern.startsWith("^/[") ? "/" : "")
+                    + "shop/db";
+        }
+        return schema.path("description").isTextual()
+                ? "a value as its description says: "
+                        + schema.path("description").asText().replaceFirst("\\.$", "")
+                : "a match of the regular expression " + pattern;
     }
 
     private static String is(String field, JsonNode value) {

@@ -74,11 +74,11 @@ export const send = async (method, path, body, headers) => (await exchange(metho
 export const operate = (type, body) => send('POST', '/mesos/api/v1', { type, [type.toLowerCase()]: body });
 
 /** A call of the package API, such as `package/search`, with the version of its response. */
-export async function cosmos(call, body, version = 1) {
+export async function cosmos(call, body, version = 1, conditions = {}) {
   const [kind, verb] = call.split('/');
   const type = (message, number) =>
     `application/vnd.dcos.${kind}.${verb}-${message}+json;charset=utf-8;version=v${number}`;
-  const headers = { 'Content-Type': type('request', 1), Accept: type('response', version) };
+  const headers = { 'Content-Type': type('request', 1), Accept: type('response', version), ...conditions };
   const { data, warnings } = await exchange('POST', kind === 'service' ? `/cosmos/${call}` : `/${call}`, { body, headers });
   return { ...data, warnings };
 }

@@ -4,7 +4,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { cosmos } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { count, mebibytes, number, sentence } from '../core/format.js';
-import { parse, pretty, same, valueAt } from '../core/json.js';
+import { merge, parse, pretty, same, valueAt } from '../core/json.js';
 import { go, here, links } from '../core/router.js';
 import { may, ownFolder, session } from '../core/session.js';
 import { drafts } from '../core/store.js';
@@ -61,7 +61,7 @@ function Options({ sections, form }) {
     </div>`;
 }
 
-function Review({ definition, sections, before, options, spec }) {
+function Review({ definition, sections, before, options, spec, plan }) {
   const value = (document, field) => valueAt(document, field.path) ?? field.fallback;
   const changed = sections.flatMap(section => section.fields).filter(field => !same(value(before ?? {}, field), value(options, field)));
   const columns = [
@@ -69,6 +69,7 @@ function Review({ definition, sections, before, options, spec }) {
     { name: before ? 'Now' : 'Default', cell: field => html`<${Value} of=${value(before ?? {}, field)} kind="bad" />` },
     { name: 'Yours', cell: field => html`<${Value} of=${value(options, field)} kind="ok" />` },
   ];
+  const lines = [...plan?.changedOptions ?? [], ...plan?.changes ?? []];
   const { auth, tls } = session.get().about.features;
   const needsToken = spec && appsOf(spec).some(app => app.labels?.SLIPWAY_SERVICE_PLANS && !app.env?.SLIPWAY_TOKEN
     && !app.env?.SLIPWAY_ACCOUNT_TOKEN);
@@ -80,6 +81,11 @@ function Review({ definition, sections, before, options, spec }) {
         the option <code>service.account-token</code>, that is enough.
       <//>`}
     ${definition.preInstallNotes && html`<${Note} kind="go"><span class="lines">${definition.preInstallNotes}</span><//>`}
+    ${plan?.warnings && html`<${Note} kind="wait">${plan.warnings}<//>`}
+    ${plan?.changes && html`
+      <${Card} title="What the update changes">
+        ${lines.length ? html`<ul>${lines.map(line => html`<li>${line}</li>`)}</ul>` : html`<p>Nothing.</p>`}
+      <//>`}
     <div class="columns">
       <${Card} title=${count(changed.length, 'changed option')} aside=${html`<${Copy} text=${pretty(options)} label="Copy as JSON" />`}>
         <${Table} label="Changed options" columns=${columns} rows=${changed} />
@@ -108,32 +114,47 @@ function withOpenDependencies(config) {
   return open;
 }
 
-/** @param before the options of the installed `app`; missing for a new installation */
-function Steps({ definition, app, before, reviewing }) {
+/** A draft must not take back what others have changed since. One that would is dropped. */
+function resumed(draft, before) {
+  const { base, options } = parse(drafts.read(draft) ?? '').value ?? {};
+  if (!options || !before) return options;
+  const { merged, conflicts } = merge(base ?? {}, before, options);
+  return conflicts.length ? undefined : merged;
+}
+
+/** @param installed the options and the version of the installed `app`; missing for a new installation */
+function Steps({ definition, app, installed, reviewing }) {
+  const before = installed && (installed.userProvidedOptions ?? {});
   const draft = `package ${definition.name} ${app ?? ''}`;
-  const [options, setOptions] = useState(() => parse(drafts.read(draft) ?? '').value ?? before ?? inOwnFolder(definition));
+  const [earlier] = useState(() => resumed(draft, before));
+  const [options, setOptions] = useState(() => earlier ?? before ?? inOwnFolder(definition));
   const [result, setResult] = useState(null);
+  const [planned, setPlanned] = useState();
   const sections = useMemo(() => optionSections(withOpenDependencies(definition.config)), [definition]);
   const work = useWork();
   const named = { packageName: definition.name, packageVersion: definition.version, options };
-  const tried = useTrial(JSON.stringify(options), () => cosmos('package/render', { ...named, appId: app }));
+  const update = call => cosmos(call, { appId: app, packageVersion: definition.version, options, replace: true }, 1,
+    { 'If-Match': `"${installed.serviceVersion}"` });
+  const plan = () => (app ? update('service/plan') : cosmos('package/plan', named));
+  const tried = useTrial(JSON.stringify([options, reviewing]),
+    reviewing ? plan : () => cosmos('package/render', { ...named, appId: app }));
+  const shown = tried.data ?? planned;
   const error = work.error ?? tried.error;
   const change = next => {
-    drafts.write(draft, JSON.stringify(next));
+    drafts.write(draft, JSON.stringify({ base: before, options: next }));
     setOptions(next);
+    setPlanned();
     work.clear();
   };
   const apply = async () => {
-    const answer = app
-      ? await cosmos('service/update', { appId: app, packageVersion: definition.version, options, replace: true })
-      : await cosmos('package/install', named, 2);
+    const answer = await (app ? update('service/update') : cosmos('package/install', named, 2));
     drafts.write(draft, null);
-    const isGroup = 'apps' in (tried.data?.marathonJson ?? {});
+    const isGroup = 'apps' in (shown?.marathonJson ?? {});
     setResult({ id: app ?? answer.appId, notes: answer.postInstallNotes, warnings: answer.warnings, isGroup });
   };
   const submit = event => {
     event.preventDefault();
-    work.run(reviewing ? apply : () => cosmos('package/render', { ...named, appId: app }).then(() => go(here({ step: 'review' }))));
+    work.run(reviewing ? apply : () => plan().then(setPlanned).then(() => go(here({ step: 'review' }))));
   };
   if (result) {
     return html`
@@ -145,9 +166,10 @@ function Steps({ definition, app, before, reviewing }) {
   }
   return html`
     <form class="stack" onSubmit=${submit}>
+      ${earlier && html`<${Note} kind="wait">This has the changes that you began earlier. Cancel discards them.<//>`}
       ${reviewing
         ? html`<${Review} definition=${definition} sections=${sections} before=${before} options=${options}
-            spec=${tried.data?.marathonJson} />`
+            spec=${shown?.marathonJson} plan=${shown} />`
         : html`<${Card}><${Options} sections=${sections} form=${{ document: options, problems: error?.details ?? [], change }} /><//>`}
       <div class="card submit">
         <div><${Problem} error=${error} /></div>
@@ -159,10 +181,10 @@ function Steps({ definition, app, before, reviewing }) {
 }
 
 export function Install({ definition, query: { app, step } }) {
-  const load = async () => (app ? (await cosmos('service/describe', { appId: app })).userProvidedOptions ?? {} : null);
+  const load = async () => (app ? cosmos('service/describe', { appId: app }) : null);
   return html`
     <${Undone} of=${useSource('package', app)} options />
-    <${Loaded} state=${useData(`options ${app}`, { load, once: true })}>${before => html`
-      <${Steps} definition=${definition} app=${app} before=${before} reviewing=${step === 'review'} />`}
+    <${Loaded} state=${useData(`options ${app}`, { load, once: true })}>${installed => html`
+      <${Steps} definition=${definition} app=${app} installed=${installed} reviewing=${step === 'review'} />`}
     <//>`;
 }

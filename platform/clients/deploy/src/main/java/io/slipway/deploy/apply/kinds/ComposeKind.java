@@ -74,10 +74,10 @@ final class ComposeKind extends ObjectKind {
                 file.get("hosts").texts(),
                 false);
         ComposeFiles.Found found = options.find(cluster.caller, files, cluster.source.variables());
-return new ComposeDeployment.Request(
-found.texts(),
-cluster.source.variables(),
-found.options(),
+        return new ComposeDeployment.Request(
+                found.texts(),
+                cluster.source.variables(),
+                found.options(),
                 file.get("registry").text(),
                 cluster.prunes,
                 dryRun);

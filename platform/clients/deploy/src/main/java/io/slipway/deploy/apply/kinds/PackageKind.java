@@ -1,8 +1,7 @@
 package io.slipway.deploy.apply.kinds;
 
-import io.slipway.deploy.watch.InstalledApps;
-import java.util.HashMap;
 import io.slipway.client.App;
+import io.slipway.client.ClientException;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
@@ -13,10 +12,12 @@ import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.release.Releaser;
+import io.slipway.deploy.watch.InstalledApps;
 import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class PackageKind extends ObjectKind {
             cluster.reads.by(one -> client.packages().describe(one.name, one.version));
     private final Function<Packages.Installation, Json> renderings = cluster.reads.by(client.packages()::render);
 
+    private final Function<Packages.Update, Json> plans = cluster.reads.by(client.packages()::planOptions);
     private final Map<String, InstalledApps> started = new HashMap<>();
 
     private record Version(String name, String version) {}
@@ -129,7 +131,7 @@ final class PackageKind extends ObjectKind {
                         .isPresent()) {
             step = step.with(Step.Action.UPDATE)
                     .noting(List.of("it has changed since the last run, and gets the package's definition again;"
-                            + " nodes with data stay"));
+                            + " a stop or a scaling stays"));
         }
         if (step.action() == Step.Action.NONE) {
             noteKept(object, step.before());
@@ -141,10 +143,36 @@ final class PackageKind extends ObjectKind {
                             step.after().get("package").text(""), step.after().get(OPTIONS))
                     .ifPresent(warning -> cluster.warn(object.placed(warning)));
         }
+        Json plan = step.action() == Step.Action.UPDATE ? planned(step) : Json.MISSING;
         if (dropsOptions(step)) {
-            refuseLostNodes(step, rendered);
+            refuseLostNodes(step, plan.isMissing() ? rendered : plan.get("marathonJson"));
         }
-        return step.restarting(apps);
+        return step.restarting(apps).noting(plan.get("changes").texts());
+    }
+
+    /** Missing during an upgrade, while the leader cannot plan yet. */
+    private Json planned(Step step) {
+        Packages.Update update = update(step);
+        return explained(step.object(), () -> {
+            try {
+                return plans.apply(update);
+            } catch (ClientException e) {
+                if (e.status() == 403 || e.status() == 404) {
+                    return Json.MISSING;
+                }
+                throw e;
+            }
+        });
+    }
+
+    private Packages.Update update(Step step) {
+        String version = step.changes("version") ? step.after().get("version").text("") : "";
+        boolean replace = dropsOptions(step);
+        return new Packages.Update(
+                step.object().id(),
+                version,
+                replace ? withName(step) : step.after().get(OPTIONS),
+                replace);
     }
 
     private void noteKept(Declared object, Json installed) {
@@ -163,7 +191,7 @@ final class PackageKind extends ObjectKind {
                 .containsAll(OptionLeaves.of(step.before().get(OPTIONS)).keySet());
     }
 
-    /** An update that drops an option also returns to the number of nodes in the options. */
+    /** An update that drops the option for the number of nodes returns to its default. */
     private void refuseLostNodes(Step step, Json rendered) {
         App running = cluster.apps().get(step.object().id());
         long nodes = rendered.get("instances").number(1);
@@ -228,12 +256,7 @@ final class PackageKind extends ObjectKind {
         if (step.action() == Step.Action.CREATE) {
             new PackageRemoval(cluster.caller, client, cluster.timeout()).install(order(step));
         } else if (step.action() == Step.Action.UPDATE) {
-            String version =
-                    step.changes("version") ? step.after().get("version").text("") : "";
-            boolean replace = dropsOptions(step);
-            client.packages()
-                    .update(new Packages.Update(
-                            id, version, replace ? withName(step) : step.after().get(OPTIONS), replace));
+            client.packages().update(update(step));
         }
         started.put(id, InstalledApps.read(client, id));
         cluster.refresh();

@@ -365,8 +365,7 @@ final class WorkloadKind extends ObjectKind {
     public void remove(String id, boolean wipe) {
         boolean pod = new App(present(id)).isPod();
         cluster.awaitRemoval(
- pod ? client.pods().remove(id, cluster.force()) : client.apps().remove(id, cluster.force(), false),
- id);
+                pod ? client.pods().remove(id, cluster.force()) : client.apps().remove(id, cluster.force(), false), id);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package io.slipway.deploy.apply.source;
 
-import io.slipway.compose.file.Selection;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
-import io.slipway.compose.file.Project;
+import io.slipway.compose.file.Selection;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
 import io.slipway.definitions.file.ReleaseField;
