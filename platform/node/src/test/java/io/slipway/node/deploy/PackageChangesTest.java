@@ -119,7 +119,9 @@ class PackageChangesTest {
         StringWriter text = new StringWriter();
         CompletableFuture<String> waiting =
                 CompletableFuture.supplyAsync(() -> run(1, line.replace("^", folder + id), text));
-        Await.until("the reason", () -> waiting.isDone() || text.toString().contains("the app needs"));
+        Await.until(
+                "the reason",
+                () -> waiting.isDone() || text.toString().matches("(?s).* waiting: [^\\n]*the app needs.*"));
         String deployment = client.apps().get(id + "/web").deployments().get(0);
 
         run(0, other.replace("#", deployment));

@@ -253,6 +253,11 @@ final class Slipway implements AutoCloseable {
         return cli(Duration.ofMinutes(5), arguments);
     }
 
+    /** Runs a client command as the user of {@link #logIn}. */
+    Outcome cliLoggedIn(String... arguments) {
+        return run(Map.of("SLIPWAY_URL", url, "SLIPWAY_TOKEN", token), Duration.ofMinutes(5), arguments);
+    }
+
     /** Runs a client command that can take longer. */
     Outcome cli(Duration limit, String... arguments) {
         return run(environment(), limit, arguments);

@@ -166,7 +166,9 @@ abstract class UiJourneys extends UiPart {
         ui.fill("heap", "512");
         ui.click("Review");
         ui.sees("option node.mem: 9000 -> 8000");
-        assertThat(slipway.cli("package", "update", "kafka", "--set", "kafka.retention-hours=25").exitCode()).isZero();
+        assertThat(slipway.cliLoggedIn("package", "update", "kafka", "--set", "kafka.retention-hours=25")
+                        .exitCode())
+                .isZero();
         ui.click("Update");
         ui.sees("Nothing was changed");
         ui.page().reload();
@@ -174,8 +176,13 @@ abstract class UiJourneys extends UiPart {
         ui.click("Update");
         ui.sees("/kafka is being deployed");
         assertThat(app("/kafka").path("mem").asInt()).isEqualTo(8000);
-        assertThat(Base64.getDecoder().decode(app("/kafka").path("labels").path("DCOS_PACKAGE_OPTIONS").asText()))
-                .asString(StandardCharsets.UTF_8).contains("\"retention-hours\":25");
+        assertThat(Base64.getDecoder()
+                        .decode(app("/kafka")
+                                .path("labels")
+                                .path("DCOS_PACKAGE_OPTIONS")
+                                .asText()))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"retention-hours\":25");
     }
 
     @Test

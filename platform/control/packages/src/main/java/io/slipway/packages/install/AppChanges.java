@@ -2,11 +2,10 @@ package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.AppRequests;
-import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.packages.render.Rendering;
@@ -108,7 +107,7 @@ public final class AppChanges {
             differences("", complete(id, now), complete(id, app), (path, one, other) -> {
                 boolean assigned = path.equals("role")
                         ? !app.has(path)
-                        : path.matches(".*]\\.(port|servicePort)") && other.asInt() == 0;
+                        : (path.matches(".*]\\.(port|servicePort)") && other.asInt() == 0);
                 if (!assigned && !UNSHOWN.matcher(path).matches()) {
                     fields.add(one.isNumber() && other.isNumber() ? path + " " + one + " -> " + other : path);
                 }
@@ -123,13 +122,9 @@ public final class AppChanges {
     /** With the scheduler's defaults. What is not valid is left for it to refuse. */
     private static JsonNode complete(String id, JsonNode app) {
         try {
-            AppUpdate whole = new AppRequests().app(app, PathId.absolute(id), AppRequests.Kind.WHOLE);
-            AppDefinition read = AppSpecs.apply(whole, null, false);
-            return AppJson.write(read.with()
-                    .dependencies(read.dependencies().stream()
-                            .map(one -> one.resolve(read.id().parent()))
-                            .toList())
-                    .build());
+            PathId path = PathId.absolute(id);
+            AppUpdate whole = new AppRequests().app(app, path, AppRequests.Kind.WHOLE);
+            return AppJson.write(new GroupScope(path.parent(), null).apply(whole, null, false));
         } catch (ValidationFailure | IllegalArgumentException e) {
             return app;
         }
@@ -169,7 +164,7 @@ public final class AppChanges {
             for (int i = 0; i < one.size(); i++) {
                 differences(path + "[" + i + "]", one.path(i), other.path(i), found);
             }
-        } else if (one.isNumber() && other.isNumber() ? one.asDouble() != other.asDouble() : !one.equals(other)) {
+        } else if ((one.isNumber() && other.isNumber()) ? one.asDouble() != other.asDouble() : !one.equals(other)) {
             found.differs(path, one, other);
         }
     }
