@@ -14,6 +14,9 @@ import java.util.Optional;
  * server.
  */
 public sealed interface HttpResponse {
+    /** The header that names the node which a request has given by its id, for the audit log. */
+    String NODE = "X-Slipway-Node";
+
     /** The status code, 200 to 599. */
     int status();
 

@@ -10,6 +10,8 @@ import io.slipway.runtime.text.EscapedText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -88,13 +90,16 @@ public final class AuditCommand extends ApiCommand {
             for (Json line : lines) {
                 String what = line.get("method").isMissing()
                         ? field(line, "kind")
-                        : String.join(" ", field(line, "method"), field(line, "path"), field(line, "concerns"));
+                        : Stream.of("method", "path", "concerns", "action")
+                                .map(name -> field(line, name))
+                                .filter(text -> !text.isEmpty())
+                                .collect(Collectors.joining(" "));
                 table.row(
                         field(line, "time").replaceFirst("\\.\\d+", ""),
                         field(line, "who"),
                         field(line, "from"),
                         field(line, "outcome"),
-                        what.strip());
+                        what);
             }
             table.print(terminal());
             if (lines.size() == limit) {

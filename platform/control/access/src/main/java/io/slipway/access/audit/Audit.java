@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 /**
  * Writes the audit log: each changing request and each read of a secret by an authenticated caller, allowed or refused,
  * and each login attempt that was checked. Refused requests of unauthenticated callers are only counted: otherwise they
- * could push all other lines out of the log. Bodies, passwords and tokens are never written. Thread-safe.
+ * could push all other lines out of the log. Of bodies only their {@link Action} is written, never passwords or
+ * tokens. Thread-safe.
  */
 public final class Audit {
     /** The address of the original client, set by a master that forwards a request. */
@@ -71,6 +72,7 @@ public final class Audit {
         fields.addAll(List.of("method", request.method(), "path", clean(request.path())));
         add(fields, "query", query(request.query().values()));
         add(fields, "concerns", targets);
+        add(fields, "action", Action.of(request));
         add(fields, "team", targets.startsWith("/") ? "" : onlyTeam(who));
         Command.of(request).ifPresent(command -> {
             add(fields, "concerns", clean(command.target()));
@@ -133,7 +135,7 @@ public final class Audit {
 
     /** Limits the length of values that clients choose. */
     private static String clean(String text) {
-        return text.length() <= 500 ? text : text.substring(0, 500) + "...";
+        return Action.cut(text, 500);
     }
 
     /** Requests for packages, releases and tokens name no path. They count for the caller's only team. */

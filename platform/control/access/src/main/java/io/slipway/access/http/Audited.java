@@ -18,7 +18,13 @@ public record Audited(Callers callers, Audit audit, HttpHandler inside) implemen
         return inside.handle(request).whenComplete((response, failure) -> {
             int status = response == null ? 500 : response.status();
             if (caller instanceof Caller.Known known) {
-                audit.call(request, targets, known.identity(), known.token(), status);
+                String about = response == null
+                        ? targets
+                        : response.headers()
+                                .first(HttpResponse.NODE)
+                                .filter(any -> targets.isEmpty())
+                                .orElse(targets);
+                audit.call(request, about, known.identity(), known.token(), status);
             }
         });
     }

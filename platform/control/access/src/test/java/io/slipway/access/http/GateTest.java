@@ -493,7 +493,7 @@ class GateTest {
                 .contains("who, dev")
                 .contains("path, /v2/apps, concerns, /team/a, status, 200, outcome, done")
                 .contains("path, /v2/apps, concerns, /b, status, 403, outcome, refused")
-                .contains("path, /acs/api/v1/users/dev, status, 201")
+                .contains("path, /acs/api/v1/users/dev, action, credentials, status, 201")
                 .doesNotContain("hush", "password", TestDoor.PASSWORD, dev, "GET");
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesoswire.Refusal;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,17 @@ final class AgentCalls {
             throw new Refusal(400, "Expecting '" + member + ".agent_id.value' to be present");
         }
         AgentId id = new AgentId(value);
+        // Asked first, because an agent that is marked as gone has no name any more.
+        return access.hostname(id)
+                .exceptionally(failure -> Optional.empty())
+                .thenCombine(
+                        carryOut(type, call, id),
+                        (host, answer) -> host.map(name ->
+                                        answer.withHeaders(answer.headers().with(HttpResponse.NODE, name)))
+                                .orElse(answer));
+    }
+
+    private CompletionStage<HttpResponse> carryOut(String type, JsonNode call, AgentId id) {
         return switch (type) {
             case "DRAIN_AGENT" -> {
                 Deactivation.Drain order = order(call);
