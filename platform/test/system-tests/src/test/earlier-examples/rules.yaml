@@ -171,9 +171,10 @@ scenes:
   - examples: 'slipway auth (?!.*--for ci:)'
     before: [accounts ann ci prometheus, slipway auth user grant ann developer /team, token]
     effect: slipway auth user list --json
-  - { examples: alert add, before: [], effect: slipway alert list --json }
+  - { examples: alert add, before: ['api PUT /v2/groups/shop "{}"'], effect: slipway alert list --json }
   - examples: slipway alert
     before:
+      - for name in shop bank; do api PUT /v2/groups/$name '{}'; done
       - for name in ops shop; do slipway alert add $name --to-file hook.txt; done; true
       - slipway alert silence --path /a --for 1h | grep -Eo '[0-9a-f]{8}' >id
     effect: slipway alert list --json

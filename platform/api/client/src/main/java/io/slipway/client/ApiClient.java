@@ -1,5 +1,6 @@
 package io.slipway.client;
 
+import java.util.Locale;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
 import io.slipway.http.Headers;
@@ -13,7 +14,6 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +44,7 @@ final class ApiClient {
     private final Duration timeout;
     private final Consumer<String> onWarning;
     private final Consumer<Duration> pause;
+    private final Headers precondition;
     private final Refusal refusal;
 
     /**
@@ -51,34 +52,54 @@ final class ApiClient {
      * @param pause waits before a retry
      */
     ApiClient(HttpTransport transport, Duration timeout, Consumer<String> onWarning, Consumer<Duration> pause) {
-        this(transport, timeout, onWarning, pause, Refusal.HARMFUL);
-    }
-
-    private ApiClient(
-            HttpTransport transport,
-            Duration timeout,
-            Consumer<String> onWarning,
-            Consumer<Duration> pause,
-            Refusal refusal) {
-        this.refusal = refusal;
         this.pause = pause;
         this.transport = transport;
         this.timeout = timeout;
         this.onWarning = onWarning;
+        this.precondition = Headers.NONE;
+        this.refusal = Refusal.HARMFUL;
+    }
+
+    private ApiClient(ApiClient other, Headers precondition, Refusal refusal) {
+        this.pause = other.pause;
+        this.transport = other.transport;
+        this.timeout = other.timeout;
+        this.onWarning = other.onWarning;
+        this.precondition = precondition;
+        this.refusal = refusal;
+    }
+
+    /** A client whose changes are refused with 412 unless their object has this version; empty for any. */
+    ApiClient expecting(String version) {
+        return version.isEmpty() ? this : new ApiClient(this, Headers.of("If-Match", '"' + version + '"'), refusal);
+    }
+
+    /** A client whose changes are refused with 412 if their object exists. */
+    ApiClient creating() {
+        return new ApiClient(this, Headers.of("If-None-Match", "*"), refusal);
     }
 
     ApiClient refusing(Refusal other) {
-        return new ApiClient(transport, timeout, onWarning, pause, other);
+        return new ApiClient(this, precondition, other);
     }
 
     /** The headers of a request that may change something. */
     private Headers changing() {
-        return Headers.of(
-                "Accept", "application/json", "X-Slipway-Refuse", refusal.name().toLowerCase(Locale.ROOT));
+        return precondition.with("Accept", "application/json").with("X-Slipway-Refuse", refusal.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** An object with its version. */
+    record Versioned(Json json, String version) {}
+
+    Versioned read(String path) {
+        HttpResponse.Full response = call(request("GET", path, Headers.of("Accept", "application/json"), NO_BODY));
+        return new Versioned(
+                json(response, path),
+                response.headers().first("ETag").orElse("").replaceAll("^W/|\"", ""));
     }
 
     Json get(String path) {
-        return json(call(request("GET", path, Headers.of("Accept", "application/json"), NO_BODY)), path);
+        return read(path).json();
     }
 
     /**
@@ -121,7 +142,7 @@ final class ApiClient {
 
     /** @param retry whether to continue when the usual retries are used up, or the cluster cannot be reached at all */
     Json change(String method, String path, Json body, BooleanSupplier retry) {
-        return json(changed(method, path, body, "", retry), path);
+        return json(changed(method, path, body, retry), path);
     }
 
     /**
@@ -130,17 +151,14 @@ final class ApiClient {
      * @param version the version that it changes, which must still be the present one; empty for any
      */
     Change deploy(String method, String path, Json body, String version) {
-        HttpResponse.Full response = changed(method, path, body, version, () -> false);
+        HttpResponse.Full response = expecting(version).changed(method, path, body, () -> false);
         return new Change(
                 response.headers().first("Marathon-Deployment-Id").orElse(""),
                 json(response, path).get("version").text(""));
     }
 
-    private HttpResponse.Full changed(String method, String path, Json body, String version, BooleanSupplier retry) {
+    private HttpResponse.Full changed(String method, String path, Json body, BooleanSupplier retry) {
         Headers headers = changing().with(IDEMPOTENCY_KEY, Ids.secure().uuid().toString());
-        if (!version.isEmpty()) {
-            headers = headers.with("If-Match", '"' + version + '"');
-        }
         byte[] bytes = body.isMissing() ? NO_BODY : body.toString().getBytes(StandardCharsets.UTF_8);
         HttpRequest request = request(
                 method, path, bytes.length > 0 ? headers.with("Content-Type", "application/json") : headers, bytes);
@@ -159,12 +177,12 @@ final class ApiClient {
         }
     }
 
-    private static boolean isUnanswered(ClientException e) {
+    static boolean isUnanswered(ClientException e) {
         return e.code() == ClientException.Code.UNREACHABLE || e.code() == ClientException.Code.TIMED_OUT;
     }
 
     /** The front door answers, but no master behind it does. */
-    private static boolean isOutage(ClientException e) {
+    static boolean isOutage(ClientException e) {
         return e.status() >= 502 && e.status() <= 504;
     }
 

@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 
 /** Jobs that run by schedule or on request: {@code /v1/jobs}. Thread-safe. */
 public final class Jobs {
@@ -40,6 +41,22 @@ public final class Jobs {
     /** Replaces the definition of a job and all its schedules. */
     public Job update(String id, Json definition) {
         return new Job(api.send("PUT", SCHEDULED + "/" + Paths.segment(id), definition));
+    }
+
+    /**
+     * Reads a job with its schedules, and replaces it with the definition that {@code edit} makes of that.
+     *
+     * @throws ClientException with status 412 if somebody has changed it between the two
+     */
+    public Job edit(String id, Function<Job, Json> edit) {
+        ApiClient.Versioned read = api.read(path(id) + "?embed=schedules");
+        return new Jobs(api.expecting(read.version())).update(id, edit.apply(new Job(read.json())));
+    }
+
+    /** Turns one schedule on or off, and changes nothing else. */
+    public void enableSchedule(String job, String id, boolean enabled) {
+        ApiClient.Versioned read = api.read(path(job) + "/schedules/" + Paths.segment(id));
+        new Jobs(api.expecting(read.version())).updateSchedule(job, read.json().with("enabled", enabled));
     }
 
     /** @param stopRuns whether to stop active runs; otherwise they prevent the removal */

@@ -44,6 +44,17 @@ public final class Quotas {
                 Json.object().with("force", force).with("quota_configs", Json.array(List.of(config))));
     }
 
+    /** As {@link #set}, but fails with status 412 if the role's quota is no longer the one that was {@code read}. */
+    public void replace(
+            RoleQuota read, Map<String, BigDecimal> limits, Map<String, BigDecimal> guarantees, boolean force) {
+        new Quotas(
+                        read.isSet()
+                                ? api.expecting(
+                                        read.json().at("quota", "version").text(""))
+                                : api.creating())
+                .set(read.role(), limits, guarantees, force);
+    }
+
     /**
      * Removes the quota of a role.
      *

@@ -54,6 +54,16 @@ public final class SlipwayClient {
         return new SlipwayClient(api.refusing(refusal));
     }
 
+    /**
+     * Returns a client for one change of an app, pod, group, team, quota, user, receiver or secret. The change fails
+     * with the code {@code changed} if the object no longer has the {@code version} with which it was read.
+     *
+     * @param version empty for any
+     */
+    public SlipwayClient expecting(String version) {
+        return new SlipwayClient(api.expecting(version));
+    }
+
     /** Whether the cluster is ready to serve requests. */
     public boolean answers() {
         try {

@@ -32,16 +32,25 @@ public final class Teams {
     }
 
     /**
-     * Sets up a team, or applies the change to the one that exists.
+     * Sets up a team.
      *
      * @param force also if the quota cannot be met, or the team's policy refuses what runs at its path
-     * @throws ClientException with status 409 in these cases without {@code force}
+     * @throws ClientException with status 409 in these cases without {@code force}, and 412 if the team exists
      */
     public Team create(String name, TeamChange change, boolean force) {
-        return new Team(repeated("PUT", path(name) + "?force=" + force, change.json()));
+        String path = path(name) + "?force=" + force;
+        boolean known = list().stream().anyMatch(team -> path(team.name()).equals(path(name)));
+        try {
+            return new Team(api.creating().send("PUT", path, change.json()));
+        } catch (ClientException e) {
+            if (known || !(ApiClient.isUnanswered(e) || ApiClient.isOutage(e))) {
+                throw e;
+            }
+            return new Team(repeated("PUT", path, change.json())); // the first attempt may have set up a part
+        }
     }
 
-    /** As {@link #create}, but with status 404 if there is no such team. */
+    /** Changes only what {@code change} names. Fails with status 404 if there is no such team. */
     public Team update(String name, TeamChange change, boolean force) {
         return new Team(repeated("PATCH", path(name) + "?force=" + force, change.json()));
     }

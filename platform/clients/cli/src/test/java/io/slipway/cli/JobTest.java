@@ -164,7 +164,8 @@ class JobTest {
 
     @Test
     void disablesSchedules() {
-        door.on("PUT /v1/jobs/report/schedules/default", 200, SCHEDULE);
+        door.on("GET /v1/jobs/report/schedules/default", 200, SCHEDULE)
+                .on("PUT /v1/jobs/report/schedules/default", 200, SCHEDULE);
         assertThat(job("disable", "report").out()).startsWith("Disabled the schedules of job report.");
         Json sent =
                 Json.parse(door.bodies("PUT /v1/jobs/report/schedules/default").get(0));

@@ -108,6 +108,6 @@ class QuotaTest {
         assertThat(door.bodies(CALLS))
                 .singleElement()
                 .asString()
-                .contains("\"cpus_revocable\":{\"value\":32.0}", "\"mem_revocable\":{\"value\":4096}");
+                .contains("\"cpus_revocable\":{\"value\":32}", "\"mem_revocable\":{\"value\":4096}");
     }
 }

@@ -137,7 +137,8 @@ final class SimulatedAlerts {
     /** @param body JSON with single quotes */
     String call(int status, String method, String path, String body) {
         HttpRequest request = HttpRequest.json(method, "/slipway/v1/alerts" + path, body.replace('\'', '"'));
-        CompletableFuture<? extends HttpResponse> answer = new AlertsApi(alerts, any -> user, team -> true)
+        CompletableFuture<? extends HttpResponse> answer = new AlertsApi(
+                        alerts, any -> user, team -> true, name -> false)
                 .handle(request.with(Sight.class, sight))
                 .toCompletableFuture();
         time.until(answer::isDone, Duration.ofMinutes(1));

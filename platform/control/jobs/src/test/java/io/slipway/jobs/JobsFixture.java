@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
-import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.jobs.definition.Job;
@@ -127,8 +126,7 @@ public final class JobsFixture {
     /** Sends a request and returns the whole response. */
     public HttpResponse.Full send(HttpRequest request) {
         String path = request.path().replaceFirst("^/service/metronome", "");
-        HttpHandler handler = path.equals(request.path()) ? api : api.asService();
-        var answer = handler.handle(request.withPath(path)).toCompletableFuture();
+        var answer = api.handle(request.withPath(path)).toCompletableFuture();
         time.settle();
         assertThat(answer).isDone();
         return (HttpResponse.Full) answer.join();

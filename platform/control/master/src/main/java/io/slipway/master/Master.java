@@ -341,10 +341,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         return change((present, moment) -> present.updateFramework(id, info, suppressedRoles));
     }
 
-    /** Changes the quotas of some roles. Returns the problem; empty on success. */
     @Override
-    public CompletableFuture<String> changeQuotas(Map<String, Quota> quotas, boolean force) {
-        return change((present, moment) -> present.changeQuotas(quotas, force));
+    public CompletableFuture<String> changeQuotas(
+            Map<String, Quota> quotas, boolean force, Consumer<Map<String, Quota>> check) {
+        return change((present, moment) -> present.changeQuotas(quotas, force, check))
+                .thenCompose(result -> result);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.slipway.master;
 
 import io.slipway.allocator.Quota;
 import io.slipway.allocator.Rejection;
+import io.slipway.http.HttpError;
 import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.Deactivation;
@@ -38,6 +39,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -173,9 +176,15 @@ final class MasterCore {
         return drains.reactivate(id);
     }
 
-    /** Changes the quotas of roles, for an operator. Returns the problem; empty on success. */
-    String changeQuotas(Map<String, Quota> quotas, boolean force) {
-        return roleQuotas.change(quotas, force);
+    /** Changes the quotas of roles, for an operator. A refusal is a result, because a decision must not fail. */
+    CompletableFuture<String> changeQuotas(
+            Map<String, Quota> quotas, boolean force, Consumer<Map<String, Quota>> check) {
+        try {
+            check.accept(state.quotas);
+        } catch (HttpError refusal) {
+            return CompletableFuture.failedFuture(refusal);
+        }
+        return CompletableFuture.completedFuture(roleQuotas.change(quotas, force));
     }
 
     /** Changes the weights of roles, for an operator. */

@@ -121,8 +121,7 @@ public final class Components {
             Wiring.serving(MarathonApi.SERVICE, Components::marathon).withoutPrefix(),
             Wiring.running(CosmosHandler.COMPONENT, Components::packages),
             Wiring.running(JobsApi.COMPONENT, Components::jobs),
-            Wiring.serving(JobsApi.SERVICE, context -> jobsApi(context).asService())
-                    .withoutPrefix(),
+            Wiring.serving(JobsApi.SERVICE, Components::jobsApi).withoutPrefix(),
             Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
             Wiring.running(AlertsApi.COMPONENT, MonitoringWiring::alerts),
             Wiring.serving(DefinitionsApi.COMPONENT, context -> DefinitionsApi.handler()),

@@ -11,6 +11,7 @@ import io.slipway.alerts.message.Origin;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.paths.Started;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.problems.ClusterProblems;
 import io.slipway.runtime.component.ComponentContext;
@@ -44,8 +45,20 @@ final class MonitoringWiring {
         return Started.serving(new AlertsApi(
                         alerts,
                         request -> user(request, shared.teams().view()),
-                        name -> shared.teams().view().teams().get(name) != null))
+                        name -> shared.teams().view().teams().get(name) != null,
+                        name -> isUsed(shared, name)))
                 .withHealth(alerts::health);
+    }
+
+    private static boolean isUsed(SharedComponents shared, String name) {
+        Group root = shared.scheduler().snapshot().root();
+        return Stream.of(
+                                root.groups().keySet(),
+                                root.apps().keySet(),
+                                root.pods().keySet())
+                        .anyMatch(ids -> ids.contains(PathId.ROOT.child(name)))
+                || shared.jobs().known().jobs().values().stream()
+                        .anyMatch(one -> one.job().team().equals(name));
     }
 
     private static AlertsApi.User user(HttpRequest request, TeamsView teams) {

@@ -77,6 +77,7 @@ class MonitoringSystemTest {
             fleet.start();
             String prometheus = documentedPrometheus(fleet.urls(), "", "none");
             status = 503;
+            fleet.frontDoor(0).send("POST", "/v2/groups", "{\"id\":\"/shop\"}");
             fleet.run("alert", "add", "shop", "--to", hook + "/s3cret", "--team", "shop");
             fleet.run("alert", "add", "alive", "--type", "heartbeat", "--to", hook + "/alive");
             fleet.frontDoor(0).send("POST", "/v2/apps", FAILING);

@@ -2,6 +2,7 @@ package io.slipway.runtime.codes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.health.ProblemKinds;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,5 +30,16 @@ class CodesPageTest {
                 .as(heading)
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(codes).map(Code::text).toList()));
+    }
+
+    @Test
+    void aSilenceMayNameEachKindOfProblemThatTheReferenceHas() throws IOException {
+        assertThat(ProblemKinds.ALL)
+                .as("ProblemKinds.ALL")
+                .containsExactlyInAnyOrderElementsOf(
+                        Files.readAllLines(Checkout.path("docs/reference/problems.md")).stream()
+                                .filter(line -> line.startsWith("### "))
+                                .map(line -> line.substring("### ".length()))
+                                .toList());
     }
 }

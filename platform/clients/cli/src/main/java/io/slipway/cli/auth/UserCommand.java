@@ -3,6 +3,7 @@ package io.slipway.cli.auth;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,9 +94,13 @@ final class UserCommand {
             } else {
                 client().accounts().addPerson(uid(), description, newPassword(this, passwordFromInput, uid()));
             }
-            for (String role : roles) {
-                String[] parts = parsed(role);
-                client().accounts().grant(uid(), parts[0], parts[1]);
+            try {
+                roles.stream()
+                        .map(Add::parsed)
+                        .forEach(parts -> client().accounts().grant(uid(), parts[0], parts[1]));
+            } catch (ClientException refused) {
+                client().accounts().remove(uid());
+                throw refused;
             }
             report((key == null ? "User " : "Service account ") + uid() + " was created"
                     + (roles.isEmpty() ? " without any role. Grant one with 'slipway auth user grant'." : "."));

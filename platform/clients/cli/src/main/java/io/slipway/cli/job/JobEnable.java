@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "enable",
         aliases = "resume",
-        description = "Enables the schedules of a job. Runs that were due while they were disabled are left out.",
+        description = {
+            "Enables the schedules of a job. Runs that were due while they were disabled are left out.",
+            "If it has several, name them with --schedule."
+        },
         footer = {"%nExamples:", "  slipway job enable report"})
 final class JobEnable extends ScheduleSwitch {
     JobEnable(Context context) {

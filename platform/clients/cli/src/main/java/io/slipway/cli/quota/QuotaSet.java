@@ -9,9 +9,7 @@ import io.slipway.client.json.Json;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,10 +55,10 @@ final class QuotaSet extends ApiCommand {
         RoleQuota before = find();
         try {
             client().quotas()
-                    .set(
-                            role,
-                            Amounts.merged(amounts(before::limit), given.limits()),
-                            Amounts.merged(amounts(before::guarantee), given.guarantees()),
+                    .replace(
+                            before,
+                            Amounts.merged(amounts(before, "limit"), given.limits()),
+                            Amounts.merged(amounts(before, "guarantee"), given.guarantees()),
                             force);
         } catch (ClientException e) {
             if (e.status() != 409) {
@@ -92,10 +90,13 @@ final class QuotaSet extends ApiCommand {
                 .orElseGet(() -> new RoleQuota(Json.object().with("name", role)));
     }
 
-    private static Map<String, BigDecimal> amounts(Function<String, OptionalDouble> set) {
+    /** Also those of resources for which there is no option. */
+    private static Map<String, BigDecimal> amounts(RoleQuota quota, String kind) {
         Map<String, BigDecimal> amounts = new TreeMap<>();
-        Amounts.RESOURCES.forEach(
-                resource -> set.apply(resource).ifPresent(amount -> amounts.put(resource, BigDecimal.valueOf(amount))));
+        quota.json()
+                .at("quota", kind)
+                .fields()
+                .forEach((name, amount) -> amounts.put(name, amount.number().orElseThrow()));
         return amounts;
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
         name = "create",
         description = {
             "Sets up a team: its path, role, quota, members, Unix user and names in the network.",
-            "The path may have apps already. For a team that exists, this adds what is given and removes nothing."
+            "The path may have apps already. A team that exists is refused; 'slipway team update' changes it."
         },
         footer = {
             "%nExamples:",

@@ -60,7 +60,7 @@ final class Bodies {
         }
     }
 
-    static HttpResponse json(int status, Object body) {
+    static HttpResponse.Full json(int status, Object body) {
         return new HttpResponse.Full(
                 status,
                 Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"),

@@ -15,6 +15,7 @@ import io.slipway.access.users.User;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
@@ -193,8 +194,8 @@ final class TokensApi {
         io.slipway.access.passwords.Passwords.check(newPassword.get());
         return login.byPassword(caller.identity().name(), old, ClientAddress.of(request))
                 .thenCompose(user -> users.hashed(newPassword))
-                .thenCompose(
-                        hash -> directory.change(caller.identity().name(), Optional.empty(), hash, Optional.empty()))
+                .thenCompose(hash -> directory.change(
+                        caller.identity().name(), Optional.empty(), hash, Optional.empty(), Precondition.NONE))
                 .thenApply(user -> HttpResponse.empty(204));
     }
 

@@ -12,6 +12,7 @@ import io.slipway.access.users.Directory;
 import io.slipway.access.users.User;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.Route;
@@ -42,7 +43,7 @@ final class UsersApi {
                     .by((api, request, path) -> done(200, api.list(request))),
             Route.of("getUser", "GET", ONE, Need.ADMINISTER, "Returns a user.")
                     .returns(200, UserRow.class)
-                    .by((api, request, path) -> done(200, api.user(api.find(path.get("uid"))))),
+                    .by((api, request, path) -> api.show(path.get("uid"))),
             Route.of("createUser", "PUT", ONE, Need.ADMINISTER, "Creates a user or a service account.")
                     .reads(UserChange.class)
                     .returns(201)
@@ -53,7 +54,8 @@ final class UsersApi {
                     .by((api, request, path) -> api.change(request, path.get("uid"))),
             Route.of("deleteUser", "DELETE", ONE, Need.ADMINISTER, "Removes a user.")
                     .returns(204)
-                    .by((api, request, path) -> api.losing(path.get("uid"), true, api.directory::remove)),
+                    .by((api, request, path) -> api.losing(
+                            path.get("uid"), true, uid -> api.directory.remove(uid, Precondition.of(request)))),
             Route.of("revokeUserTokens", "DELETE", ONE + "/tokens", Need.ADMINISTER, "Revokes all tokens of a user.")
                     .returns(204)
                     .by((api, request, path) -> noContent(() -> api.directory.revokeAll(path.get("uid")))),
@@ -66,16 +68,19 @@ final class UsersApi {
                     .returns(204)
                     .by((api, request, path) -> noContent(() -> api.directory.grant(
                             path.get("uid"),
-                            Bodies.read(request, GrantRow.class).parsed()))),
+                            Bodies.read(request, GrantRow.class).parsed(),
+                            Precondition.of(request)))),
             Route.of("revokeRole", "DELETE", GRANTS, Need.ADMINISTER, "Takes a role from a user.")
                     .query(Parameter.text("role", "The role."), Parameter.text("path", "Its path; / without it."))
                     .returns(204)
                     .by((api, request, path) -> api.revoke(request, path.get("uid"))));
 
+    /** @param grants only for a new user, who is not created if one is refused */
     private record UserChange(
             Optional<String> description,
             Optional<String> password,
-            @JsonProperty("public_key") Optional<String> publicKey) {}
+            @JsonProperty("public_key") Optional<String> publicKey,
+            List<GrantRow> grants) {}
 
     private record UserList(List<UserRow> array) {}
 
@@ -88,6 +93,7 @@ final class UsersApi {
             @JsonProperty("provider_id") String providerId,
             @JsonProperty("public_key") @Nullable String publicKey,
             List<GrantRow> grants,
+            String version,
             @JsonUnwrapped Origin origin) {}
 
     /** What the provider has said about a user. */
@@ -134,6 +140,11 @@ final class UsersApi {
                         () -> new AuthError(404, AuthError.Code.ERR_UNKNOWN_USER_ID, "there is no user '" + uid + "'"));
     }
 
+    private CompletableFuture<HttpResponse> show(String uid) {
+        User user = find(uid);
+        return CompletableFuture.completedFuture(Precondition.tagged(Bodies.json(200, user(user)), user.version()));
+    }
+
     private CompletableFuture<HttpResponse> create(HttpRequest request, String uid) {
         UserChange body = Bodies.read(request, UserChange.class);
         String description = body.description().orElse("");
@@ -144,28 +155,33 @@ final class UsersApi {
                     "expected either a password, for a person, or a public_key (RSA, PEM), for a" + " service account");
         }
         User.check(uid, description);
+        List<Grant> grants = body.grants().stream().map(GrantRow::parsed).toList();
         key.ifPresent(Tokens::publicKey);
         password.ifPresent(Passwords::check);
         return hashed(password)
-                .thenCompose(hash -> directory.create(uid, description, hash.orElse(""), key.orElse("")))
+                .thenCompose(hash -> directory.create(
+                        uid, description, hash.orElse(""), key.orElse(""), grants, Precondition.of(request)))
                 .thenApply(user -> HttpResponse.empty(201));
     }
 
     private CompletableFuture<HttpResponse> change(HttpRequest request, String uid) {
         UserChange body = Bodies.read(request, UserChange.class);
+        if (!body.grants().isEmpty()) {
+            throw AuthError.invalid("grants are only for a new user; give roles at " + PATH + "/" + uid + "/grants");
+        }
         Optional<String> password = body.password();
         Optional<String> key = body.publicKey();
         key.ifPresent(Tokens::publicKey);
         password.ifPresent(Passwords::check);
         return hashed(password)
-                .thenCompose(hash -> directory.change(uid, body.description(), hash, key))
+                .thenCompose(hash -> directory.change(uid, body.description(), hash, key, Precondition.of(request)))
                 .thenApply(user -> HttpResponse.empty(204));
     }
 
     private CompletableFuture<HttpResponse> revoke(HttpRequest request, String uid) {
         Grant grant =
                 new GrantRow(request.query().first("role"), request.query().first("path")).parsed();
-        return losing(uid, false, any -> directory.revoke(uid, grant));
+        return losing(uid, false, any -> directory.revoke(uid, grant, Precondition.of(request)));
     }
 
     /** Takes roles away, and warns of the secrets that the user may still know. */
@@ -222,6 +238,7 @@ final class UsersApi {
                 user.remote().isPresent() ? "sso" : "",
                 user.publicKey().isEmpty() ? null : user.publicKey(),
                 grants(user.grants()),
+                user.version(),
                 origin(user));
     }
 

@@ -3,6 +3,7 @@ package io.slipway.access.secrets;
 import io.slipway.access.tokens.Claims;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.Precondition;
 import io.slipway.http.RetryResponses;
 import io.slipway.http.paths.Component;
 import io.slipway.marathonapi.ChangeReview;
@@ -110,6 +111,11 @@ public final class Secrets {
         return core.below(folder);
     }
 
+    /** For {@link Precondition}. The number alone would recur after a deletion. */
+    Optional<String> tag(String path) {
+        return versionOf(path).map(Precondition::versionOf);
+    }
+
     SecretHistory history(String path) {
         return core.history(path);
     }
@@ -119,25 +125,27 @@ public final class Secrets {
         return core.version(path, version).value();
     }
 
-    CompletableFuture<Boolean> create(String path, String value, ChangeReview review) {
+    CompletableFuture<Boolean> create(String path, String value, ChangeReview review, Precondition expected) {
         return submit(
                 "secret-created",
                 path,
+                expected,
                 (state, now) ->
                         state.versioned(state.reviewed(state.create(path, value), review), now, Optional.empty()));
     }
 
-    CompletableFuture<Boolean> change(String path, String value, ChangeReview review) {
+    CompletableFuture<Boolean> change(String path, String value, ChangeReview review, Precondition expected) {
         return submit(
                 "secret-changed",
                 path,
+                expected,
                 (state, now) ->
                         state.versioned(state.reviewed(state.change(path, value), review), now, Optional.empty()));
     }
 
     /** @param version empty for the one before the current value */
-    CompletableFuture<Boolean> rollBack(String path, OptionalInt version, ChangeReview review) {
-        return submit("secret-changed", path, (state, now) -> {
+    CompletableFuture<Boolean> rollBack(String path, OptionalInt version, ChangeReview review, Precondition expected) {
+        return submit("secret-changed", path, expected, (state, now) -> {
             SecretHistory.Kept kept =
                     state.version(path, version.orElse(state.history(path).rollbackTarget()));
             return state.versioned(
@@ -147,18 +155,25 @@ public final class Secrets {
         });
     }
 
-    CompletableFuture<Boolean> remove(String path) {
-        return submit("secret-deleted", path, (state, now) -> state.remove(path));
+    CompletableFuture<Boolean> remove(String path, Precondition expected) {
+        return submit("secret-deleted", path, expected, (state, now) -> state.remove(path));
     }
 
     private CompletableFuture<Boolean> submit(
-            String event, String path, Shell.Decider<SecretsCore, SecretRecord, Void, Boolean> decider) {
-        return shell.submit(decider).thenApply(changed -> {
-            if (changed) {
-                context.events().log(event, "path", path);
-            }
-            return changed;
-        });
+            String event,
+            String path,
+            Precondition expected,
+            Shell.Decider<SecretsCore, SecretRecord, Void, Boolean> decider) {
+        return shell.<Boolean>submit((state, now) -> {
+                    expected.check("the secret " + path, tag(path));
+                    return decider.decide(state, now);
+                })
+                .thenApply(changed -> {
+                    if (changed) {
+                        context.events().log(event, "path", path);
+                    }
+                    return changed;
+                });
     }
 
     private final class Role implements Shell.LeadershipListener<SecretsCore> {

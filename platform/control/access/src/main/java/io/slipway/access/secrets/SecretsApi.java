@@ -6,6 +6,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.Precondition;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.Route;
@@ -42,7 +43,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
     private static final int NAMED_USERS = 10;
 
     /** What everybody may know of a secret who may see its name. */
-    private record Details(String path, List<SecretVersion> versions, List<SecretUser> users) {}
+    private record Details(String path, String version, List<SecretVersion> versions, List<SecretUser> users) {}
 
     private record Value(String value) {}
 
@@ -75,7 +76,11 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                     .reads(Value.class)
                     .returns(201)
                     .by((api, request, path) -> api.secrets
-                            .create(path.get("path"), value(request), review(request))
+                            .create(
+                                    newPath(request, path.get("path")),
+                                    value(request),
+                                    review(request),
+                                    Precondition.of(request))
                             .thenApply(done -> HttpResponse.empty(201))),
             Route.of("changeSecret", "PATCH", ONE, Need.SECRET, "Gives a secret a new value.")
                     .about(PATH)
@@ -93,6 +98,13 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
 
     private static Target unlessListed(Target target) {
         return (request, path) -> flag(request, "list") ? List.of() : target.paths(request, path);
+    }
+
+    private static String newPath(HttpRequest request, String path) {
+        if (request.path().endsWith("/")) {
+            throw AuthError.invalid("'" + path + "/' is a folder; add the secret's name, as in " + path + "/password");
+        }
+        return path;
     }
 
     private static boolean flag(HttpRequest request, String name) {
@@ -125,6 +137,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                 .thenApply(found -> paths.stream()
                         .map(path -> new Details(
                                 path,
+                                secrets.tag(path).orElse(""),
                                 secrets.history(path)
                                         .with("")
                                         .map(SecretHistory.Kept::version)
@@ -141,8 +154,9 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                 .map(to -> secrets.rollBack(
                         path,
                         to.equals("previous") ? OptionalInt.empty() : OptionalInt.of(version(to)),
-                        review(request)))
-                .orElseGet(() -> secrets.change(path, value(request), review(request)));
+                        review(request),
+                        Precondition.of(request)))
+                .orElseGet(() -> secrets.change(path, value(request), review(request), Precondition.of(request)));
     }
 
     private static int version(String text) {
@@ -155,7 +169,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
     private static CompletableFuture<?> remove(
             Secrets secrets, SecretUser.Finder users, String path, HttpRequest request) {
         if (flag(request, "force") || secrets.find(path).isEmpty()) {
-            return secrets.remove(path);
+            return secrets.remove(path, Precondition.of(request));
         }
         return details(secrets, users, List.of(path), request).thenCompose(found -> {
             List<String> names = found.get(0).users.stream()
@@ -171,17 +185,18 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                                 + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "")
                                 + "; remove it there first, or delete it anyway with --force (?force=true)");
             }
-            return secrets.remove(path);
+            return secrets.remove(path, Precondition.of(request));
         });
     }
 
     private static HttpResponse read(Secrets secrets, String path, HttpRequest request) {
+        String tag = secrets.tag(path).orElse(""); // before the value, so that it is never the newer one
         String value = request.query()
                 .first("version")
                 .map(number -> secrets.valueOf(path, version(number)))
                 .or(() -> secrets.find(path))
                 .orElseThrow(() -> SecretsCore.unknown(path));
-        return content(new Content(value, null, null));
+        return Precondition.tagged(content(new Content(value, null, null)), tag);
     }
 
     private static ChangeReview review(HttpRequest request) {
@@ -216,7 +231,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
         }
     }
 
-    private static HttpResponse json(int status, JsonNode body) {
+    private static HttpResponse.Full json(int status, JsonNode body) {
         return new HttpResponse.Full(
                 status,
                 Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"),
@@ -227,7 +242,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
         return CompletableFuture.completedStage(response);
     }
 
-    private static HttpResponse content(Content content) {
+    private static HttpResponse.Full content(Content content) {
         return json(200, JsonCodec.PLAIN.tree(content));
     }
 }

@@ -6,6 +6,7 @@ import io.slipway.access.teams.Team;
 import io.slipway.access.users.CiAccounts;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.User;
+import io.slipway.http.Precondition;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
@@ -71,12 +72,13 @@ record Members(Directory directory, boolean logins) {
                 .map(one -> new Membership(one.name(), one.role(), team.path()))
                 .toList();
         List<CompletableFuture<?>> changes = new ArrayList<>();
-        wanted.forEach(one -> changes.add(directory.grant(one.name(), new Grant(one.role(), one.path()))));
+        wanted.forEach(
+                one -> changes.add(directory.grant(one.name(), new Grant(one.role(), one.path()), Precondition.NONE)));
         for (Membership old : of(team)) {
             boolean named = removed.contains(old.name())
                     || added.stream().anyMatch(one -> one.name().equals(old.name()));
             if (named && !wanted.contains(old)) {
-                changes.add(directory.revoke(old.name(), new Grant(old.role(), old.path())));
+                changes.add(directory.revoke(old.name(), new Grant(old.role(), old.path()), Precondition.NONE));
             }
         }
         return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new));

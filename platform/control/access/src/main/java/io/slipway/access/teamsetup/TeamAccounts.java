@@ -5,6 +5,7 @@ import io.slipway.access.teams.Team;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.CiAccounts;
 import io.slipway.access.users.User;
+import io.slipway.http.Precondition;
 import io.slipway.marathonapi.ApiError;
 import java.time.Instant;
 import java.util.List;
@@ -62,7 +63,7 @@ record TeamAccounts(TeamParts parts, Team team) {
         return CompletableFuture.allOf(Stream.concat(
                         names().stream()
                                 .filter(removed::contains)
-                                .map(name -> parts.users().remove(uid(name))),
+                                .map(name -> parts.users().remove(uid(name), Precondition.NONE)),
                         added.stream()
                                 .map(one -> parts.users()
                                         .putCiAccount(uid(one.name()), new Grant(one.role(), team.path()))))

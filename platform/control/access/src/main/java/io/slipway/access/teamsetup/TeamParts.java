@@ -6,8 +6,11 @@ import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Team;
 import io.slipway.access.teams.Teams;
 import io.slipway.access.users.Directory;
+import io.slipway.http.Precondition;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -37,6 +40,19 @@ public record TeamParts(
             throw unknown(name);
         }
         return team;
+    }
+
+    /** It covers all that a change of the team can set. */
+    String version(Team team, TeamCluster.Inventory present) {
+        TeamCluster.Quota quota = present.quotas().apply(team.name());
+        return Precondition.versionOf(List.of(team, members().of(team), quota.limit(), quota.guarantee())
+                .toString());
+    }
+
+    void check(Precondition expected, String name, TeamCluster.Inventory present) {
+        expected.check(
+                "the team " + name,
+                Optional.ofNullable(teams.view().teams().get(name)).map(team -> version(team, present)));
     }
 
     static ApiError unknown(String name) {

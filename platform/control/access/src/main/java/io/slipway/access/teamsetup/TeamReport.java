@@ -49,7 +49,7 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     record MeasuredDisk(long used, long counted) {}
 
     /**
-     * @param members and {@code groups} and {@code receiverHosts} are null for readers outside the team
+     * @param members and {@code groups}, {@code receiverHosts} and {@code version} are null outside the team
      * @param accounts null for readers who do not manage it
      */
     record Details(
@@ -65,7 +65,8 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
             @Nullable List<String> receiverHosts,
             Optional<PoolReport.NodePool> pool,
             boolean countsDisk,
-            Optional<MeasuredDisk> disk) {}
+            Optional<MeasuredDisk> disk,
+            @Nullable String version) {}
 
     Summary summary(Team team) {
         List<RunSpec> specs = present.specs(team);
@@ -132,7 +133,8 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                 member ? team.receiverHosts() : null,
                 pool.map(PoolReport::summary),
                 team.countsDisk(),
-                disk(team));
+                disk(team),
+                member ? parts.version(team, present) : null);
     }
 
     /** Without the DNS names that every app has. */

@@ -4,6 +4,7 @@ import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Requester;
 import io.slipway.access.teams.Team;
 import io.slipway.access.teams.TeamsView;
+import io.slipway.http.Precondition;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.Group;
 import io.slipway.replication.NotLeadingException;
@@ -41,10 +42,16 @@ final class TeamSetup {
 
     /** @param requester empty without logins; its roles count as they are when the change has its turn */
     CompletableFuture<Result> apply(
-            String name, TeamChange change, boolean mayCreate, boolean force, Optional<Requester> requester) {
+            String name,
+            TeamChange change,
+            boolean mayCreate,
+            boolean force,
+            Precondition expected,
+            Optional<Requester> requester) {
         return inTurn(() -> inventory().thenCompose(present -> {
             Optional<Identity> owner = requester.map(Requester::identity).filter(who -> !who.mayAdminister());
             owner.ifPresent(who -> authorize(who, name, change));
+            parts.check(expected, name, present);
             TeamsView teams = parts.teams().view();
             Team old = mayCreate ? teams.teams().get(name) : parts.existing(name);
             Team team = change.applyTo(name, teams);
@@ -104,9 +111,12 @@ final class TeamSetup {
     }
 
     /** Returns what stays, in sentences. */
-    CompletableFuture<List<String>> remove(String name, boolean wipe) {
+    CompletableFuture<List<String>> remove(String name, boolean wipe, Precondition expected) {
         return inTurn(() -> inventory()
-                .thenCompose(present -> new TeamRemoval(parts, parts.existing(name), wipe).run(present))
+                .thenCompose(present -> {
+                    parts.check(expected, name, present);
+                    return new TeamRemoval(parts, parts.existing(name), wipe).run(present);
+                })
                 .thenApply(stays -> {
                     context.events().log("team-removed", "team", name);
                     return stays;

@@ -9,6 +9,7 @@ import io.slipway.access.teams.Teams;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.Precondition;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
@@ -62,7 +63,7 @@ public final class TeamsApi {
                     .returns(204)
                     .returns(200, RemovedTeam.class)
                     .by((api, request, path) -> api.setup
-                            .remove(path.get("name"), request.query().flag("wipe", false))
+                            .remove(path.get("name"), request.query().flag("wipe", false), Precondition.of(request))
                             .thenApply(stays -> request.query().flag("report", false)
                                     ? HttpResponse.json(200, Teams.JSON.bytes(new RemovedTeam(stays)))
                                     : HttpResponse.empty(204))));
@@ -102,6 +103,7 @@ public final class TeamsApi {
                         change(request),
                         create,
                         request.query().flag("force", false),
+                        Precondition.of(request),
                         request.attached(Requester.class))
                 .thenCompose(result -> show(request, name, result));
     }
@@ -131,8 +133,10 @@ public final class TeamsApi {
                             .filter(one -> one.identity().mayManage(name))
                             .isPresent(),
                     path -> Sight.of(request).sees(path.toString()));
-            return HttpResponse.json(result.created() ? 201 : 200, Teams.JSON.bytes(details))
+            HttpResponse.Full answer = HttpResponse.json(result.created() ? 201 : 200, Teams.JSON.bytes(details))
                     .withWarnings(result.created() ? report.takenOver(team) : result.warnings());
+            String version = details.version();
+            return version == null ? answer : Precondition.tagged(answer, version);
         });
     }
 

@@ -85,7 +85,7 @@ public final class AuthCore implements Core<AuthRecord> {
             throw new AuthError(
                     409,
                     AuthError.Code.ERR_USER_EXISTS,
-                    "user '" + user.uid() + "' exists already; change it with PATCH, or remove it first");
+                    "user '" + user.uid() + "' exists already; choose another name, or change that user");
         }
         return add(user);
     }

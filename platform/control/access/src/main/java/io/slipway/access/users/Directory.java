@@ -1,6 +1,7 @@
 package io.slipway.access.users;
 
 import io.slipway.access.permissions.Grant;
+import io.slipway.http.Precondition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
@@ -107,10 +108,18 @@ public final class Directory {
     }
 
     /** Creates a person with a password hash, or a service account with a public key. The other one is empty. */
-    public CompletableFuture<User> create(String uid, String description, String passwordHash, String publicKey) {
+    public CompletableFuture<User> create(
+            String uid,
+            String description,
+            String passwordHash,
+            String publicKey,
+            List<Grant> grants,
+            Precondition expected) {
         String stamp = ids.hex(16);
-        return shell.submit((state, now) ->
-                state.create(new User(uid, description, passwordHash, publicKey, stamp, now, List.of())));
+        return submit(
+                uid,
+                expected,
+                (state, now) -> state.create(new User(uid, description, passwordHash, publicKey, stamp, now, grants)));
     }
 
     /** Creates a team's CI account with this role, or changes its role. */
@@ -151,22 +160,34 @@ public final class Directory {
 
     /** Changes a user. Empty values stay as they are. */
     public CompletableFuture<User> change(
-            String uid, Optional<String> description, Optional<String> passwordHash, Optional<String> publicKey) {
+            String uid,
+            Optional<String> description,
+            Optional<String> passwordHash,
+            Optional<String> publicKey,
+            Precondition expected) {
         AuthCore.Change change = new AuthCore.Change(description, passwordHash, publicKey, ids.hex(16));
-        return shell.submit((state, now) -> state.change(uid, change));
+        return submit(uid, expected, (state, now) -> state.change(uid, change));
     }
 
     /** Deletes a user and revokes its tokens. */
-    public CompletableFuture<User> remove(String uid) {
-        return shell.submit((state, now) -> state.remove(uid));
+    public CompletableFuture<User> remove(String uid, Precondition expected) {
+        return submit(uid, expected, (state, now) -> state.remove(uid));
     }
 
-    public CompletableFuture<User> grant(String uid, Grant grant) {
-        return shell.submit((state, now) -> state.grant(uid, grant));
+    public CompletableFuture<User> grant(String uid, Grant grant, Precondition expected) {
+        return submit(uid, expected, (state, now) -> state.grant(uid, grant));
     }
 
-    public CompletableFuture<User> revoke(String uid, Grant grant) {
-        return shell.submit((state, now) -> state.revoke(uid, grant));
+    public CompletableFuture<User> revoke(String uid, Grant grant, Precondition expected) {
+        return submit(uid, expected, (state, now) -> state.revoke(uid, grant));
+    }
+
+    private CompletableFuture<User> submit(
+            String uid, Precondition expected, Shell.Decider<AuthCore, AuthRecord, Void, User> change) {
+        return shell.submit((state, now) -> {
+            expected.check("the user " + uid, state.accounts().user(uid).map(User::version));
+            return change.decide(state, now);
+        });
     }
 
     /** Sets up single sign-on or changes it. Another issuer removes the users of the one before. */

@@ -3,6 +3,7 @@ package io.slipway.access.users;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
+import io.slipway.http.Precondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,11 @@ public record User(
     /** Whether this is a service account. */
     public boolean isService() {
         return !publicKey.isEmpty() || CiAccounts.teamOf(uid).isPresent();
+    }
+
+    /** Changes with its description, roles, password or key. The stamp stands for the last two, which are secret. */
+    public String version() {
+        return Precondition.versionOf(List.of(description, stamp, grants).toString());
     }
 
     /** The caller that this account is when it logs in. */

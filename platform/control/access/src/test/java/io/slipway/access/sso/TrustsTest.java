@@ -11,6 +11,7 @@ import io.slipway.access.policy.PolicyState;
 import io.slipway.access.teams.PreviewPaths;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.TaskIdentity;
 import java.time.Duration;
@@ -197,7 +198,7 @@ class TrustsTest {
         door.time.advance(Duration.ofMinutes(61));
         assertThat(secret(pull, "shop/pr-7/key")).isEqualTo(401);
 
-        var unused = door.auth.users().remove(ACCOUNT);
+        var unused = door.auth.users().remove(ACCOUNT, Precondition.NONE);
         addAccount();
         assertThat(exchange(PULL).status()).as("a later account of that name").isEqualTo(403);
     }

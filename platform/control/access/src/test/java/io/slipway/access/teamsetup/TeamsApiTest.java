@@ -17,6 +17,7 @@ import io.slipway.access.teams.UnixUser;
 import io.slipway.access.users.Directory;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
@@ -133,7 +134,7 @@ class TeamsApiTest {
     @BeforeEach
     void startWithTheBank() {
         start(true);
-        settled(parts.users().create("ann", "", "hash", ""));
+        settled(parts.users().create("ann", "", "hash", "", List.of(), Precondition.NONE));
         ask(201, "PUT", "/bank", "{'names':[{'name':'service:tools/wiki'}]}");
     }
 
@@ -228,7 +229,7 @@ class TeamsApiTest {
     void aLaterTeamInheritsNothingEvenAfterAnInterruptedRemoval(int step) {
         ask(201, "PUT", "/shop", ALL);
         ask(200, "PATCH", "/bank", "{'names':[{'name':'vip:/pay','sharedWith':['shop']}]}");
-        settled(parts.users().grant("ann", new Grant(Role.VIEWER, SHOP.child("web"))));
+        settled(parts.users().grant("ann", new Grant(Role.VIEWER, SHOP.child("web")), Precondition.NONE));
         settled(parts.policies()
                 .change(state ->
                         new Policies.Changed<>(state.with(SHOP.child("web"), one -> one.withStorage(99)), true)));

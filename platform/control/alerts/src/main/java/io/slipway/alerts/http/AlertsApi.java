@@ -3,6 +3,7 @@ package io.slipway.alerts.http;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.alerts.Alerts;
 import io.slipway.alerts.state.AlertRecord;
+import io.slipway.alerts.state.AlertsCore;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
 import io.slipway.alerts.state.Silence;
@@ -10,6 +11,7 @@ import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
@@ -76,6 +78,7 @@ public final class AlertsApi implements HttpHandler {
     private final Alerts alerts;
     private final Function<HttpRequest, User> users;
     private final Predicate<String> teams;
+    private final Predicate<String> used;
     private final Router router = ROUTES.router(this).onFailure(JsonException.class, HttpError::invalidBody);
 
     /**
@@ -101,15 +104,21 @@ public final class AlertsApi implements HttpHandler {
             String gets,
             String state,
             int waiting,
-            Optional<Outbox.Failure> failure) {}
+            Optional<Outbox.Failure> failure,
+            Optional<String> version) {}
 
     private record SilenceRow(@JsonUnwrapped Silence silence, String covers, List<String> problems) {}
 
-    /** @param teams whether a top-level name has a team */
-    public AlertsApi(Alerts alerts, Function<HttpRequest, User> users, Predicate<String> teams) {
+    /**
+     * @param teams whether a top-level name has a team
+     * @param used whether it has a group or a workload
+     */
+    public AlertsApi(
+            Alerts alerts, Function<HttpRequest, User> users, Predicate<String> teams, Predicate<String> used) {
         this.alerts = alerts;
         this.users = users;
         this.teams = teams;
+        this.used = used;
     }
 
     @Override
@@ -119,18 +128,32 @@ public final class AlertsApi implements HttpHandler {
 
     private CompletableFuture<HttpResponse> add(HttpRequest request, String name) {
         Receiver receiver = Fields.read(request, ReceiverChange.class).created(name);
-        return alerts.change((state, now) -> state.add(rights(request).checked(receiver, true, state)))
+        return alerts.change((state, now) -> state.add(checked(request, receiver, true, state)))
                 .thenCompose(done -> show(name));
     }
 
     private CompletableFuture<HttpResponse> update(HttpRequest request, String name) {
         ReceiverChange change = Fields.read(request, ReceiverChange.class);
-        return alerts.change((state, now) -> new AlertRecord.ReceiverSet(rights(request)
-                        .checked(
-                                change.appliedTo(rights(request).own(state.receiver(name))),
-                                change.token().isPresent(),
-                                state)))
+        return alerts.change((state, now) -> new AlertRecord.ReceiverSet(checked(
+                        request,
+                        change.appliedTo(rights(request).own(state.receiver(name))),
+                        change.token().isPresent(),
+                        state)))
                 .thenCompose(done -> show(name));
+    }
+
+    /** A team that the receiver has already may be gone, which must not prevent other changes. */
+    private Receiver checked(HttpRequest request, Receiver wanted, boolean givesToken, AlertsCore state) {
+        Receiver allowed = rights(request).checked(wanted, givesToken, state);
+        Optional<Receiver> present = state.outbox(wanted.name()).map(Outbox::receiver);
+        Precondition.of(request).check("the receiver " + wanted.name(), present.map(Receiver::version));
+        List<String> had = present.map(old -> old.route().teams()).orElse(List.of());
+        for (String team : wanted.route().teams()) {
+            if (!teams.test(team) && !used.test(team) && !had.contains(team)) {
+                throw new HttpError(422, "there is no team '" + team + "'; correct the name, or create the team first");
+            }
+        }
+        return allowed;
     }
 
     private TeamReceivers rights(HttpRequest request) {
@@ -144,7 +167,7 @@ public final class AlertsApi implements HttpHandler {
                     .map(outbox -> row(outbox, true))
                     .findAny()
                     .orElseThrow(() -> new HttpError(409, "somebody has removed '" + name + "' meanwhile"));
-            return json(row)
+            return Precondition.tagged(json(row), row.version().orElseThrow())
                     .withWarnings(row.teams().stream()
                             .filter(teams.negate())
                             .limit(10)
@@ -155,9 +178,14 @@ public final class AlertsApi implements HttpHandler {
     }
 
     private CompletableFuture<HttpResponse> remove(HttpRequest request, String name) {
-        return alerts.change((state, now) -> new AlertRecord.ReceiverRemoved(
-                        rights(request).own(state.receiver(name)).name()))
+        return alerts.change((state, now) -> removal(request, state.receiver(name)))
                 .thenApply(done -> HttpResponse.empty(204));
+    }
+
+    private AlertRecord removal(HttpRequest request, Receiver receiver) {
+        String name = rights(request).own(receiver).name();
+        Precondition.of(request).check("the receiver " + name, Optional.of(receiver.version()));
+        return new AlertRecord.ReceiverRemoved(name);
     }
 
     private CompletableFuture<HttpResponse> test(HttpRequest request, String name) {
@@ -177,6 +205,7 @@ public final class AlertsApi implements HttpHandler {
                     state.silence(id).ifPresent(replaced -> authorize(user, replaced));
                     Silence silence = wanted.silence(id, user.name(), visibleProblems(request), now);
                     authorize(user, silence);
+                    wanted.checkKind(alerts.problems());
                     return state.set(silence);
                 })
                 .thenCompose(done -> alerts.state())
@@ -259,7 +288,8 @@ public final class AlertsApi implements HttpHandler {
                 receiver.gets(),
                 outbox.failure().isPresent() ? "failing" : "active",
                 outbox.waiting().size(),
-                outbox.failure());
+                outbox.failure(),
+                withServer ? Optional.of(receiver.version()) : Optional.empty());
     }
 
     private static SilenceRow row(Silence silence, List<Problem> problems) {

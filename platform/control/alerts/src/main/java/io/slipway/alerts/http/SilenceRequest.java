@@ -3,6 +3,7 @@ package io.slipway.alerts.http;
 import io.slipway.alerts.state.Silence;
 import io.slipway.http.HttpError;
 import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.ProblemKinds;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +42,19 @@ record SilenceRequest(
                 now.plusSeconds(seconds).truncatedTo(ChronoUnit.MILLIS),
                 by,
                 line("reason", reason));
+    }
+
+    /** @param present all problems, because a node of a later release may report another kind */
+    void checkKind(List<Problem> present) {
+        String given = line("kind", kind);
+        if (!given.isEmpty()
+                && !ProblemKinds.ALL.contains(given)
+                && present.stream().noneMatch(one -> one.kind().equals(given))) {
+            throw new HttpError(
+                    422,
+                    "there is no kind of problem '" + given + "'; expected one of "
+                            + String.join(", ", ProblemKinds.ALL));
+        }
     }
 
     /** The path decides who may set and see the silence. One for a single problem gets the path of that. */

@@ -1,5 +1,6 @@
 package io.slipway.alerts.state;
 
+import io.slipway.http.Precondition;
 import io.slipway.runtime.health.Problem;
 import java.net.URI;
 import java.time.Duration;
@@ -40,6 +41,11 @@ public record Receiver(String name, Type type, Address address, Route route, Dur
             URI uri = URI.create(url);
             return uri.getScheme() + "://" + uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort());
         }
+    }
+
+    /** It has only the server of the address, because a hash of a secret would confirm guesses. */
+    public String version() {
+        return Precondition.versionOf(toString());
     }
 
     /** What is sent to it, in words. */

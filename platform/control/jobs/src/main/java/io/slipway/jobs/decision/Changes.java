@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /** Collects the records and effects of one decision. Later steps see the changes of earlier ones. Not thread-safe. */
 public final class Changes {
@@ -83,11 +84,20 @@ public final class Changes {
 
     /** A new id for a run without a nominal time, as in Metronome: the time and five random letters. */
     String newRunId() {
-        StringBuilder id = new StringBuilder(SECONDS.format(now));
+        return runId(letters(i -> ids.random().nextInt(LETTERS.length())));
+    }
+
+    String runId(String letters) {
+        return SECONDS.format(now) + letters;
+    }
+
+    /** @param number any that is not negative, for the letter at an index */
+    static String letters(IntUnaryOperator number) {
+        StringBuilder letters = new StringBuilder();
         for (int i = 0; i < RANDOM_LETTERS; i++) {
-            id.append(LETTERS.charAt(ids.random().nextInt(LETTERS.length())));
+            letters.append(LETTERS.charAt(number.applyAsInt(i) % LETTERS.length()));
         }
-        return id.toString();
+        return letters.toString();
     }
 
     /** The decision. */

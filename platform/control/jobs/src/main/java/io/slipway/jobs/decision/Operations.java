@@ -11,6 +11,8 @@ import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.runtime.files.Sha256;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://github.com/dcos/metronome">Metronome</a>, whose status codes and messages these are
  */
 public final class Operations {
+    private static final Duration REPEATED_WITHIN = Duration.ofHours(1);
+
     private final Changes changes;
 
     /** Adds the changes to {@code changes}. */
@@ -185,9 +190,25 @@ public final class Operations {
      * @throws ApiError 409 if the job's concurrency policy does not allow that
      */
     public Run start(String job, Run.@Nullable Interval interval, Map<String, String> env) {
-        JobEntry unused = job(job);
-        Run run = Runs.start(
-                changes, Runs.unscheduled(changes, job, changes.newRunId()).about(interval, env));
+        return start(job(job).job().id(), changes.newRunId(), interval, env);
+    }
+
+    /**
+     * As {@link #start}, but returns the run that the same request has started in the last hour, if the job still lists
+     * it. The letters of its id come from the request, so every later leader recognizes it too.
+     */
+    public Run startOnce(String job, Run.@Nullable Interval interval, Map<String, String> env, String request) {
+        byte[] hash = Sha256.bytes(request);
+        String letters = Changes.letters(i -> Byte.toUnsignedInt(hash[i]));
+        return Stream.concat(job(job).runs().values().stream(), job(job).history().all().stream())
+                .filter(run -> run.id().endsWith(letters)
+                        && run.createdAt().isAfter(changes.now().minus(REPEATED_WITHIN)))
+                .findFirst()
+                .orElseGet(() -> start(job, changes.runId(letters), interval, env));
+    }
+
+    private Run start(String job, String id, Run.@Nullable Interval interval, Map<String, String> env) {
+        Run run = Runs.start(changes, Runs.unscheduled(changes, job, id).about(interval, env));
         if (run.end() != null) {
             throw new ApiError(
                     409, "Job '" + job + "' was not started: " + run.end().reason() + "; wait, or stop it");

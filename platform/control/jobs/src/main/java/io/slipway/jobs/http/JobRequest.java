@@ -26,18 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class JobRequest {
     private static final String DAY_FIELDS = "dayFields";
 
-    /** Attached to a request that came by Metronome's own path. */
-    record ForMetronome() {}
-
     private final JsonNode body;
-    private final boolean forMetronome;
     private final boolean aware;
     private final List<String> remarks = new ArrayList<>();
     private final Set<String> endWithYear = new HashSet<>();
 
     JobRequest(HttpRequest request) {
         this.body = ParsedBody.take(request, JsonNode.class, AppRequests::parse);
-        this.forMetronome = request.attached(ForMetronome.class).isPresent();
         this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE;
     }
 
@@ -67,9 +62,6 @@ final class JobRequest {
             remarks.add("schedules are ignored here; send the job to /v0/scheduled-jobs, or add them at"
                     + " /v1/jobs/<id>/schedules");
         }
-        if (before != null) {
-            preferId(before.job().id());
-        }
         if (before != null && !aware) {
             keep(JobJson.write(before.job()), scheduled);
         }
@@ -77,16 +69,6 @@ final class JobRequest {
                 JobJson.job(body, before == null ? null : before.job().id(), endWithYear);
         remarks.addAll(0, read.remarks());
         return read;
-    }
-
-    /** The id in the path wins. At Metronome's path, the reader refuses another one. */
-    private void preferId(String inPath) {
-        String sent = body.path("id").asText("");
-        if (!forMetronome && !sent.isEmpty() && !sent.equals(inPath) && body instanceof ObjectNode object) {
-            object.put("id", inPath);
-            remarks.add("the definition has the id '" + sent + "', but has replaced '" + inPath
-                    + "'; leave the id out if that is meant");
-        }
     }
 
     private void keep(JsonNode stored, boolean scheduled) {
@@ -118,9 +100,6 @@ final class JobRequest {
     /** @param before the schedule that it replaces; null for a new one */
     Schedule schedule(@Nullable Timetable before) {
         complete(body, before);
-        if (before != null) {
-            preferId(before.schedule().id());
-        }
         JobJson.ReadSchedule read =
                 JobJson.schedule(body, before == null ? null : before.schedule().id(), endWithYear);
         remarks.addAll(0, read.remarks());

@@ -9,6 +9,7 @@ import io.slipway.http.MetricsPage;
 import io.slipway.http.Overload;
 import io.slipway.http.ParsedBody;
 import io.slipway.http.PathParameters;
+import io.slipway.http.Precondition;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
@@ -40,6 +41,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -221,7 +223,23 @@ public final class JobsApi implements HttpHandler {
     private CompletionStage<HttpResponse> show(HttpRequest request, PathParameters path) {
         Set<String> embeds = embeds(request);
         Page runs = Page.ofHistory(request);
-        return change(200, operations -> views.job(operations.state(), operations.job(path.get("id")), embeds, runs));
+        return jobs.change(operations -> {
+            JobEntry entry = operations.job(path.get("id"));
+            return Precondition.tagged(json(200, views.job(operations.state(), entry, embeds, runs)), version(entry));
+        });
+    }
+
+    /** Of the definition with its schedules; runs do not change it. */
+    private static String version(JobEntry entry) {
+        return Precondition.versionOf(JobJson.write(entry.job()).toString()
+                + Json.array(entry.schedules().values(), one -> JobJson.write(one.schedule())));
+    }
+
+    private static void check(HttpRequest request, Operations operations, String id) {
+        Precondition.of(request)
+                .check(
+                        "the job " + id,
+                        Optional.ofNullable(operations.state().jobs().get(id)).map(JobsApi::version));
     }
 
     private CompletionStage<HttpResponse> remove(HttpRequest request, PathParameters path) {
@@ -244,6 +262,7 @@ public final class JobsApi implements HttpHandler {
 
     private CompletionStage<HttpResponse> update(HttpRequest request, String id, boolean withSchedules) {
         return write(200, request, (operations, sent) -> {
+            check(request, operations, id);
             JobEntry before = operations.job(id);
             JobJson.Read read = sent.job(before, withSchedules);
             JobReview.of(request).checkChange(before.job(), read.job(), jobs.volumes());
@@ -255,6 +274,7 @@ public final class JobsApi implements HttpHandler {
     /** The operations, if the caller may remove, schedule, start and stop the job in the path. */
     private static Operations usable(HttpRequest request, Operations operations, PathParameters path) {
         JobReview.of(request).checkUse(operations.job(path.get("id")).job());
+        check(request, operations, path.get("id"));
         return operations;
     }
 
@@ -268,7 +288,8 @@ public final class JobsApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> showSchedule(String job, String id) {
-        return change(200, operations -> views.schedule(job, operations.schedule(job, id)));
+        return jobs.change(operations -> Precondition.tagged(
+                json(200, views.schedule(job, operations.schedule(job, id))), version(operations.job(job))));
     }
 
     private CompletionStage<HttpResponse> updateSchedule(HttpRequest request, PathParameters path) {
@@ -310,7 +331,11 @@ public final class JobsApi implements HttpHandler {
             if (!wanted.env().isEmpty()) { // variables can change what a program does with its secrets
                 JobReview.of(request).checkChange(job, job.with(wanted.env()), jobs.volumes());
             }
-            return views.run(operations.start(job.id(), interval, wanted.env()));
+            return views.run(request.headers()
+                    .first("Idempotency-Key")
+                    .filter(key -> !key.isBlank())
+                    .map(key -> operations.startOnce(job.id(), interval, wanted.env(), key + " " + request.text()))
+                    .orElseGet(() -> operations.start(job.id(), interval, wanted.env())));
         }));
     }
 
@@ -415,11 +440,6 @@ public final class JobsApi implements HttpHandler {
             return CompletableFuture.completedStage(refused(e));
         }
         return router.handle(request);
-    }
-
-    /** The handler of {@link #SERVICE}, for requests whose prefix has been removed. */
-    public HttpHandler asService() {
-        return request -> handle(request.with(JobRequest.ForMetronome.class, new JobRequest.ForMetronome()));
     }
 
     private static void checkSight(HttpRequest request) {

@@ -304,21 +304,16 @@ class JobsApiTest {
     }
 
     @Test
-    void refusesTheDefinitionOfAnotherJobOrScheduleOnlyAtMetronomesPath() {
+    void refusesTheDefinitionOfAnotherJobOrSchedule() {
         jobs.send(201, "POST", "/v1/jobs", job("a", ""));
         jobs.send(201, "POST", "/v1/jobs/a/schedules", NIGHTLY);
         assertThat(jobs.send(422, "PUT", "/service/metronome/v1/jobs/a", JOB).toString())
                 .contains("'a' does not match definition's id ('reports.daily')");
         String weekly = NIGHTLY.replace("nightly", "weekly");
         jobs.send(422, "PUT", "/service/metronome/v1/jobs/a/schedules/nightly", weekly);
-        assertThat(jobs.send(200, "PUT", "/v1/jobs/a/schedules/nightly", weekly)
-                        .path("id")
-                        .asText())
-                .isEqualTo("nightly");
-        assertThat(jobs.send(HttpRequest.json("PUT", "/v0/scheduled-jobs/a", JOB.replace('\'', '"')))
-                        .headers()
-                        .all("X-Slipway-Warning"))
-                .anyMatch(warning -> warning.contains("'reports.daily', but has replaced 'a'"));
+        jobs.send(422, "PUT", "/v1/jobs/a/schedules/nightly", weekly);
+        jobs.send(422, "PUT", "/v1/jobs/a", JOB);
+        jobs.send(422, "PUT", "/v0/scheduled-jobs/a", JOB);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.slipway.master.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
@@ -45,6 +46,9 @@ final class Answers {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof Refusal refusal) {
             return refusal.response();
+        }
+        if (cause instanceof HttpError error) {
+            return error.answer();
         }
         if (cause instanceof Unauthorized) {
             return HttpResponse.text(403, String.valueOf(cause.getMessage()));

@@ -153,6 +153,7 @@ final class LegacyState {
             put(quota.putObject("guarantee"), role.quota().guarantees());
             put(quota.putObject("limit"), role.quota().limits());
             quota.set("consumed", LegacyResources.of(role.consumed()));
+            QuotaApi.version(role.quota()).ifPresent(version -> quota.put("version", version));
             entry.set("resources", LegacyResources.of(role.allocated().plus(role.offered())));
             entry.set("allocated", LegacyResources.of(role.allocated()));
             entry.set("offered", LegacyResources.of(role.offered()));

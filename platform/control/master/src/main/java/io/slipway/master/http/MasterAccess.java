@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -82,7 +83,13 @@ public interface MasterAccess {
      *
      * @param force accept a limit below the current use, and guarantees above the cluster's resources
      */
-    CompletableFuture<String> changeQuotas(Map<String, Quota> quotas, boolean force);
+    default CompletableFuture<String> changeQuotas(Map<String, Quota> quotas, boolean force) {
+        return changeQuotas(quotas, force, present -> {});
+    }
+
+    /** @param check gets the present quotas, and throws the {@code HttpError} with which the change then fails */
+    CompletableFuture<String> changeQuotas(
+            Map<String, Quota> quotas, boolean force, Consumer<Map<String, Quota>> check);
 
     /** Changes the weights of some roles. Returns the problem; empty on success. */
     CompletableFuture<String> changeWeights(Map<String, Double> weights);

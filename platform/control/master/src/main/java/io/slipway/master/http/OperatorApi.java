@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
@@ -39,7 +40,7 @@ final class OperatorApi {
 
     /** Answers one type of call. */
     private interface Handler {
-        CompletionStage<HttpResponse> answer(JsonNode call, Format format);
+        CompletionStage<HttpResponse> answer(JsonNode call, Format format, Precondition expected);
     }
 
     OperatorApi(MasterAccess access, Endpoint endpoint, Answers answers) {
@@ -76,17 +77,18 @@ final class OperatorApi {
         change("STOP_MAINTENANCE", member -> maintenance.setDown(member.get("machines"), false));
         ReservationApi.CALLS.forEach(
                 (call, type) -> change(call, member -> new ReservationApi(access).convert(type, member)));
-        calls.put("TEARDOWN", (call, format) -> teardown(call));
-        calls.put("SUBSCRIBE", (call, format) -> OperatorStream.open(access, views, format));
+        calls.put("TEARDOWN", (call, format, expected) -> teardown(call));
+        calls.put("SUBSCRIBE", (call, format, expected) -> OperatorStream.open(access, views, format));
         AgentCalls agents = new AgentCalls(access);
-        AgentCalls.TYPES.forEach(type -> calls.put(type, (call, format) -> agents.handle(type, call)));
-        QuotaApi.TYPES.forEach(type -> calls.put(type, (call, format) -> quotas.handle(type, call)));
+        AgentCalls.TYPES.forEach(type -> calls.put(type, (call, format, expected) -> agents.handle(type, call)));
+        QuotaApi.TYPES.forEach(
+                type -> calls.put(type, (call, format, expected) -> quotas.handle(type, call, expected)));
     }
 
     private void view(String type, BiConsumer<MasterView, ObjectNode> content) {
         calls.put(
                 type,
-                (call, format) -> Answers.answer(
+                (call, format, expected) -> Answers.answer(
                         access.view(),
                         state -> format.response(
                                 MessageType.MASTER_RESPONSE,
@@ -97,12 +99,14 @@ final class OperatorApi {
     private void own(String type, Consumer<ObjectNode> content) {
         calls.put(
                 type,
-                (call, format) -> CompletableFuture.completedStage(
+                (call, format, expected) -> CompletableFuture.completedStage(
                         format.response(MessageType.MASTER_RESPONSE, OperatorJson.typed(type, content))));
     }
 
     private void change(String type, Function<JsonPart, CompletionStage<HttpResponse>> change) {
-        calls.put(type, (call, format) -> change.apply(JsonPart.root(call).get(type.toLowerCase(Locale.ROOT))));
+        calls.put(
+                type,
+                (call, format, expected) -> change.apply(JsonPart.root(call).get(type.toLowerCase(Locale.ROOT))));
     }
 
     void register(Router router) {
@@ -127,7 +131,7 @@ final class OperatorApi {
                         "Failed to validate master::Call: unknown type '" + type + "'; supported are "
                                 + calls.keySet());
             }
-            return handler.answer(body, format);
+            return handler.answer(body, format, Precondition.of(request));
         } catch (JsonException e) {
             throw new Refusal(400, "Failed to validate master::Call: " + e.getMessage());
         }

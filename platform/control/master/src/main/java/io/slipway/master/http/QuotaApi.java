@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.allocator.Quota;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Precondition;
 import io.slipway.http.Router;
 import io.slipway.master.frameworks.RoleName;
 import io.slipway.master.view.MasterView;
@@ -17,6 +18,7 @@ import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -43,21 +45,26 @@ final class QuotaApi {
     void register(Router router) {
         for (String path : new String[] {"/quota", "/master/quota"}) {
             router.on("GET", path, (request, parameters) -> Answers.guarded(this::read));
-            router.on("POST", path, (request, parameters) -> Answers.guarded(() -> set(Format.object(request.body()))));
+            router.on(
+                    "POST",
+                    path,
+                    (request, parameters) ->
+                            Answers.guarded(() -> set(Format.object(request.body()), Precondition.of(request))));
             router.on(
                     "DELETE",
                     path + "/{role}",
-                    (request, parameters) -> Answers.guarded(() -> remove(parameters.get("role"))));
+                    (request, parameters) ->
+                            Answers.guarded(() -> remove(parameters.get("role"), Precondition.of(request))));
         }
     }
 
     /** @param type one of {@link #TYPES} */
-    CompletionStage<HttpResponse> handle(String type, JsonNode body) {
+    CompletionStage<HttpResponse> handle(String type, JsonNode body, Precondition expected) {
         JsonNode call = body.path(type.toLowerCase(Locale.ROOT));
         return switch (type) {
-            case "UPDATE_QUOTA" -> update(call);
-            case "SET_QUOTA" -> set(call.path("quota_request"));
-            case "REMOVE_QUOTA" -> remove(call.path("role").asText());
+            case "UPDATE_QUOTA" -> update(call, expected);
+            case "SET_QUOTA" -> set(call.path("quota_request"), expected);
+            case "REMOVE_QUOTA" -> remove(call.path("role").asText(), expected);
             default -> throw new IllegalStateException("unknown call " + type);
         };
     }
@@ -94,7 +101,7 @@ final class QuotaApi {
         });
     }
 
-    private CompletionStage<HttpResponse> update(JsonNode call) {
+    private CompletionStage<HttpResponse> update(JsonNode call, Precondition expected) {
         JsonNode configs = call.path("quota_configs");
         if (!configs.isArray() || configs.isEmpty()) {
             throw new Refusal(400, "Expecting 'update_quota.quota_configs' to be a list of at least one role");
@@ -112,7 +119,7 @@ final class QuotaApi {
                 throw invalid(role, e);
             }
         }
-        return change(quotas, call.path("force").asBoolean(false));
+        return change(quotas, call.path("force").asBoolean(false), expected);
     }
 
     private static Map<String, Value.Scalar> amounts(String what, JsonNode object) {
@@ -133,7 +140,7 @@ final class QuotaApi {
     }
 
     /** The older form without limits: the guarantee is also the limit. */
-    private CompletionStage<HttpResponse> set(JsonNode request) {
+    private CompletionStage<HttpResponse> set(JsonNode request, Precondition expected) {
         String role = role(request);
         try {
             Map<String, Value.Scalar> amounts = new TreeMap<>();
@@ -149,22 +156,35 @@ final class QuotaApi {
             }
             return change(
                     Map.of(role, new Quota(amounts, amounts)),
-                    request.path("force").asBoolean(false));
+                    request.path("force").asBoolean(false),
+                    expected);
         } catch (IllegalArgumentException e) {
             throw invalid(role, e);
         }
     }
 
-    private CompletionStage<HttpResponse> remove(String role) {
+    private CompletionStage<HttpResponse> remove(String role, Precondition expected) {
         return access.view()
                 .thenCompose(view -> view.quotas().containsKey(role)
-                        ? access.changeQuotas(Map.of(role, Quota.NONE), true)
+                        ? access.changeQuotas(Map.of(role, Quota.NONE), true, present -> check(expected, role, present))
                         : CompletableFuture.completedFuture("Role '" + role + "' has no quota"))
                 .handle((problem, failure) -> failure == null ? answer(400, problem) : Answers.problem(failure));
     }
 
-    private CompletionStage<HttpResponse> change(Map<String, Quota> quotas, boolean force) {
-        return Answers.answer(access.changeQuotas(quotas, force), problem -> answer(409, problem));
+    private CompletionStage<HttpResponse> change(Map<String, Quota> quotas, boolean force, Precondition expected) {
+        return Answers.answer(
+                access.changeQuotas(
+                        quotas, force, present -> quotas.keySet().forEach(role -> check(expected, role, present))),
+                problem -> answer(409, problem));
+    }
+
+    private static void check(Precondition expected, String role, Map<String, Quota> present) {
+        expected.check("the quota of " + role, version(present.getOrDefault(role, Quota.NONE)));
+    }
+
+    /** Empty for a role without a quota. */
+    static Optional<String> version(Quota quota) {
+        return quota.isNone() ? Optional.empty() : Optional.of(Precondition.versionOf(quota.toString()));
     }
 
     private static HttpResponse answer(int otherwise, String problem) {

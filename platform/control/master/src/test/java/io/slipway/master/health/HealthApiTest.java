@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -340,7 +341,8 @@ class HealthApiTest {
         }
 
         @Override
-        public CompletableFuture<String> changeQuotas(Map<String, Quota> quotas, boolean force) {
+        public CompletableFuture<String> changeQuotas(
+                Map<String, Quota> quotas, boolean force, Consumer<Map<String, Quota>> check) {
             throw new UnsupportedOperationException();
         }
 

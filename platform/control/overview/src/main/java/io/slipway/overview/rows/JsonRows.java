@@ -131,6 +131,7 @@ public final class JsonRows {
                                 "jobs",
                                 Json.texts(jobs.stream().limit(SERVICES_MAX).toList()));
                         json.set("versions", secret.path("versions"));
+                        json.put("version", secret.path("version").asText());
                     }));
         }
         return rows;

@@ -158,7 +158,7 @@ final class AppRoutes {
         ObjectNode json =
                 new AppInfoJson(snapshot).write(app, Embeds.of(call.request()).single());
         body.set("app", Sight.of(call.request()).sees(id.toString()) ? json : AppOutline.of(json));
-        return done(call.json(200, MarathonFields.ENVELOPE, body));
+        return done(ExpectedVersion.tagged(call.json(200, MarathonFields.ENVELOPE, body), app.version()));
     }
 
     private CompletableFuture<HttpResponse> below(Call call) {
@@ -255,7 +255,8 @@ final class AppRoutes {
 
     private CompletableFuture<HttpResponse> delete(Call call, PathId app) {
         return scheduler
-                .deleteApp(app, call.flag("wipe", false), call.options(true))
+                .deleteApp(
+                        app, call.flag("wipe", false), ExpectedVersion.checked(call, List.of(app), call.options(true)))
                 .thenApply(deployment -> Answers.deployment(200, deployment));
     }
 

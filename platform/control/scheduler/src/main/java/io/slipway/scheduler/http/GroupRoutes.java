@@ -56,7 +56,7 @@ final class GroupRoutes {
                     .about(Call.ID)
                     .query(Call.WIPE)
                     .by(Call.to((api, call) -> api.scheduler
-                            .deleteGroup(call.id(), call.flag("wipe", false), call.options())
+                            .deleteGroup(call.id(), call.flag("wipe", false), ExpectedVersion.options(call, call.id()))
                             .thenApply(deployment -> Answers.deployment(200, deployment)))),
             Call.reading("listGroupApps", GROUP + "/apps", "Lists the apps in a group and below it.")
                     .query(Call.EMBED)
@@ -84,8 +84,9 @@ final class GroupRoutes {
         boolean groups = embed.isEmpty() || embed.contains("group.groups");
         boolean apps = embed.isEmpty() || embed.stream().anyMatch(name -> name.startsWith("group.apps"));
         Embeds embeds = Embeds.of(call.request());
-        return AppRoutes.done(
-                call.json(200, MarathonFields.GROUP, write(group, new AppInfoJson(snapshot), embeds, groups, apps)));
+        return AppRoutes.done(ExpectedVersion.tagged(
+                call.json(200, MarathonFields.GROUP, write(group, new AppInfoJson(snapshot), embeds, groups, apps)),
+                group.version()));
     }
 
     private static ObjectNode write(Group group, AppInfoJson info, Embeds embeds, boolean groups, boolean apps) {
@@ -137,7 +138,7 @@ final class GroupRoutes {
         GroupUpdate update = requests.group(body, id);
         Warnings warnings = Warnings.of(requests, update, scheduler.snapshot().root());
         return scheduler
-                .updateGroup(update, create, call.options().with(warnings.checks(call)))
+                .updateGroup(update, create, ExpectedVersion.options(call, id).with(warnings.checks(call)))
                 .thenApply(deployment -> {
                     HttpResponse.Full response = Answers.deployment(create ? 201 : 200, deployment);
                     if (create && deployment.id() != null) {

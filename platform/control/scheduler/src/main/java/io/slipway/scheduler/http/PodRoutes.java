@@ -51,7 +51,7 @@ final class PodRoutes {
                     .by(Call.to(PodRoutes::create)),
             Call.reading("getPod", POD, "Returns a pod.")
                     .returns(200, "Pod")
-                    .by(Call.to((api, call) -> AppRoutes.done(Answers.json(200, PodJson.write(api.pod(seen(call))))))),
+                    .by(Call.to((api, call) -> show(api.pod(seen(call))))),
             Call.deploying("putPod", "PUT", POD, "Replaces a pod.")
                     .about(IN_PATH)
                     .reads("Pod")
@@ -110,7 +110,7 @@ final class PodRoutes {
 
     private CompletableFuture<HttpResponse> delete(Call call) {
         return scheduler
-                .deletePod(seen(call), call.flag("wipe", false), call.options())
+                .deletePod(seen(call), call.flag("wipe", false), ExpectedVersion.options(call, seen(call)))
                 .thenApply(deployment ->
                         Answers.with(Answers.deployment(202, deployment), "Location", String.valueOf(deployment.id())));
     }
@@ -236,5 +236,9 @@ final class PodRoutes {
                 .thenApply(done -> Answers.json(
                         200,
                         inPath.isEmpty() ? JsonNodeFactory.instance.arrayNode().addAll(killed) : killed.get(0)));
+    }
+
+    private static CompletableFuture<HttpResponse> show(PodDefinition pod) {
+        return AppRoutes.done(ExpectedVersion.tagged(Answers.json(200, PodJson.write(pod)), pod.version()));
     }
 }

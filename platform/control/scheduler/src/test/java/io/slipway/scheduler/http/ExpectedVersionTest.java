@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.http.Headers;
+import io.slipway.http.HttpError;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.PathParameters;
 import io.slipway.marathonapi.ApiError;
@@ -48,7 +49,7 @@ class ExpectedVersionTest {
     void anotherVersionAndADeletedAppAreRefused() {
         assertThatThrownBy(() -> review(request("\"2026-01-01T00:00:00.000Z\"")).check(TREE, TREE))
                 .isInstanceOfSatisfying(
-                        ApiError.class, error -> assertThat(error.status()).isEqualTo(412))
+                        HttpError.class, error -> assertThat(error.status()).isEqualTo(412))
                 .hasMessageContaining("its version is " + VERSION);
         assertThatThrownBy(() -> review(request("*")).check(EMPTY, TREE)).hasMessageContaining("has been deleted");
     }

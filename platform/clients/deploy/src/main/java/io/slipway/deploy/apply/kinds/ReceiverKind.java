@@ -44,12 +44,22 @@ final class ReceiverKind extends ObjectKind {
         if (!present.get("type").text(type).equals(type)) {
             throw object.wrong("its type " + present.get("type") + " cannot change; give the new one another name");
         }
+        for (String team : file.get("teams").texts()) {
+            if (!present.get("teams").texts().contains(team) && !isKnown(team.replaceAll("^/|/$", ""))) {
+                throw object.wrong("there is no team '" + team + "'; correct the name, or declare it among 'teams'");
+            }
+        }
         Json form = only(file, "fallback")
                 .with("type", type)
                 .with("severity", file.get("severity").text("").toLowerCase(Locale.ROOT))
                 .with("teams", sorted(file.get("teams").texts()))
                 .with("every", object.json().get("every").number(type.equals("heartbeat") ? 60 : 0));
         return hidden.wanted(object, form);
+    }
+
+    /** The masters also take a path that is in use without a team. Receivers are applied before workloads. */
+    private boolean isKnown(String team) {
+        return cluster.expectsTeam(team) || client.groups().find("/" + team).isPresent();
     }
 
     @Override
