@@ -1,14 +1,16 @@
 // The frame around all pages: navigation, the state of the connection, and which page an address shows.
 import { html, render } from 'htm/preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
-import { loggedOut, send } from './core/api.js';
+import { loggedOut, send, warned } from './core/api.js';
 import { connection, refreshAll, startChanges } from './core/changes.js';
 import { paused, useData } from './core/data.js';
+import { sentence } from './core/format.js';
 import { startKeys } from './core/keys.js';
 import { route, startRouter } from './core/router.js';
 import { clusterName, loadSession, may, session } from './core/session.js';
 import { drafts, settings } from './core/store.js';
 import { Dashboard } from './pages/dashboard.js';
+import { Action } from './parts/actions.js';
 import { Heading, Loaded, Note, notice } from './parts/basics.js';
 import { KeyHelp, Search } from './parts/search.js';
 
@@ -67,7 +69,7 @@ function Navigation({ current }) {
 }
 
 function Banner() {
-  const [state, ended] = [connection.use(), loggedOut.use()];
+  const [state, ended, warnings] = [connection.use(), loggedOut.use(), warned.use()];
   const text = {
     lost: 'The master does not answer. What you see may be out of date; the page reconnects by itself.',
     'no-leader': 'No master leads now. What you see may be out of date, and nothing can be changed.',
@@ -78,6 +80,11 @@ function Banner() {
         <p class="banner">
           Your login has ended. <button type="button" class="link" onClick=${() => location.reload()}>Log in again</button>
         </p>` : text && html`<p class="banner">${text}</p>`}
+      ${warnings.length > 0 && html`
+        <div class="banner warnings">
+          ${warnings.map(one => html`<div><b>Warning:</b> ${one}</div>`)}
+          <button type="button" class="link" onClick=${() => warned.set([])}>Dismiss</button>
+        </div>`}
     </div>`;
 }
 
@@ -87,10 +94,13 @@ function Preferences({ onHelp }) {
     document.documentElement.dataset.theme = value;
     settings.write('theme', value);
   };
-  const logOut = () => send('POST', '/acs/api/v1/auth/logout').finally(() => {
+  const logOut = async () => {
+    await send('POST', '/acs/api/v1/auth/logout').catch(error => {
+      if (error.status !== 401) throw Object.assign(error, { message: `You may still be logged in. ${sentence(error.message)}` });
+    });
     drafts.clear();
     location.assign('/ui/');
-  });
+  };
   return html`
     <div class="preferences">
       <select aria-label="Theme" value=${document.documentElement.dataset.theme} onChange=${choose}>
@@ -100,9 +110,9 @@ function Preferences({ onHelp }) {
       </select>
       <a href="/docs/">Manual</a>
       <button type="button" class="link" data-key="?" onClick=${onHelp}>Keyboard</button>
-      ${user && html`<button type="button" class="link" onClick=${logOut}>Log out ${user}</button>`}
       ${about?.version && html`<small>Slipway ${about.version} ${about.commit}</small>`}
-    </div>`;
+    </div>
+    ${user && html`<div class="leave"><${Action} label="Log out ${user}" kind="link" run=${logOut} /></div>`}`;
 }
 
 function Frame() {

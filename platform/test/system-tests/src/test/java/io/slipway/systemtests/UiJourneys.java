@@ -360,8 +360,7 @@ abstract class UiJourneys extends UiPart {
         ui.click("Add to Schedules");
         ui.inspect("job-form");
         ui.click("Save");
-        ui.click("Run now");
-        ui.sees("Success");
+        aDoubleClickStartsOneRun();
         ui.sees(UiBrowser.TIME_ZONE);
         ui.inspect("job");
         ui.click("Pause schedule");
@@ -383,7 +382,7 @@ abstract class UiJourneys extends UiPart {
                 .isEqualTo(MARKUP);
         fillDialog("Quotas", "Set a quota", "Save", "Role", "shop", "CPUs, limit", "3");
         ui.sees("0 of 3");
-        fillDialog("Users and tokens", "Add a user", "Add", "Name", "vera", "Password", PASSWORD, "Path", "/shop");
+        addUser("vera", "/shop");
         ui.sees("viewer of /shop");
         fillDialog("Tokens", "Create a token", "Create", "What it is for", "deployments");
         String token = ui.page().locator(".note code").textContent();
@@ -460,7 +459,9 @@ abstract class UiJourneys extends UiPart {
                 "URL",
                 "http://127.0.0.1:" + Ports.free() + "/s3cret",
                 "Teams",
-                "nobody");
+                "shop");
+        ui.sees("the receiver gets the problems of what runs at /shop");
+        ui.click("Dismiss");
         ui.ask("Test");
         ui.sees("cannot connect to it");
         ui.confirm("Cancel");
@@ -512,6 +513,31 @@ abstract class UiJourneys extends UiPart {
         assertThat(slipway.json(secret).path("value").asText()).isEqualTo("good");
         send("DELETE", "/v2/apps/ini?force=true", "");
         send("DELETE", secret, "");
+    }
+
+    private void aDoubleClickStartsOneRun() {
+        ui.control("Run now").dblclick();
+        ui.sees("Success");
+        JsonNode job = slipway.json("/v1/jobs/shop.report?embed=activeRuns,historySummary");
+        assertThat(job.path("activeRuns").size()
+                        + job.at("/historySummary/successCount").asInt())
+                .isOne();
+        assertThat(ui.page().locator("dialog[open]").count()).isZero();
+    }
+
+    private void addUser(String name, String path) {
+        fillDialog(
+                "Users and tokens",
+                "Add a user",
+                "Add",
+                "Name",
+                name,
+                "Password",
+                PASSWORD,
+                "Repeat",
+                PASSWORD,
+                "Path",
+                path);
     }
 
     private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {

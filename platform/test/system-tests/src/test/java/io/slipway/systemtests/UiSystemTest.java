@@ -83,6 +83,14 @@ class UiSystemTest {
 
     @Nested
     @Order(5)
+    class Overwriting extends UiOverwriting {
+        Overwriting() {
+            super(UiSystemTest.this);
+        }
+    }
+
+    @Nested
+    @Order(6)
     class Roles extends UiRoles {
         Roles() {
             super(UiSystemTest.this);

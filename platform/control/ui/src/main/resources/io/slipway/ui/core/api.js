@@ -1,10 +1,18 @@
 // Requests to the master that has served the page.
+import { codeOf, inOwnWords } from './advice.js';
 import { store } from './store.js';
 
 export const OVERVIEW = '/slipway/v1/overview';
 
 /** Whether the master has said that the login has ended. */
 export const loggedOut = store(false);
+
+/** What the masters have warned of since the user last began an action. */
+export const warned = store([]);
+
+/** Headers with which a change is refused if its object exists, or no longer has the version that was read. */
+export const IF_NEW = { 'If-None-Match': '*' };
+export const ifStill = version => (version ? { 'If-Match': `"${version}"` } : {});
 
 /** `status` is 0 without a response. `details` are problems by the path of a field. */
 export class ApiError extends Error {
@@ -19,7 +27,10 @@ let clockOffset = 0;
 /** The time of the server in milliseconds: that of the browser can be wrong. */
 export const now = () => Date.now() + clockOffset;
 
-/** Sends a request. Returns `data` and `warnings`, or throws an ApiError. */
+/**
+ * Sends a request. Returns `data`, its `version` and `warnings`, or throws an ApiError.
+ * A request with a `signal` only loads or tries something, so its warnings are left to the caller.
+ */
 export async function exchange(method, path, { body, raw, headers, signal } = {}) {
   let response;
   let text;
@@ -45,10 +56,12 @@ export async function exchange(method, path, { body, raw, headers, signal } = {}
       : 'The master did not answer. The request may have taken effect; check that before you repeat it.');
   }
   const data = parsed(text);
+  const warnings = response.headers.get('X-Slipway-Warning') ?? '';
+  if (warnings && !signal) warned.set([...new Set([...warned.get(), warnings])]);
   if (response.status === 401 && !path.endsWith('/auth/password')) loggedOut.set(true);
   if (!response.ok) throw failure(response, data, text);
   if (path.startsWith(OVERVIEW) && data?.now) clockOffset = Date.parse(data.now) - Date.now();
-  return { data, warnings: response.headers.get('X-Slipway-Warning') ?? '' };
+  return { data, warnings, version: response.headers.get('ETag')?.replace(/^W\/|"/g, '') };
 }
 
 function parsed(text) {
@@ -63,7 +76,8 @@ function failure(response, data, text) {
     ? { path: one.path, text: (one.hints ?? one.errors).join('; ') }
     : { path: one.instance?.pointer ?? '', text: one.message }));
   const requestId = response.headers.get('X-Request-Id') ?? '';
-  return Object.assign(new ApiError(response.status, message, details, requestId), { data });
+  const code = codeOf(response.status, data);
+  return Object.assign(new ApiError(response.status, inOwnWords(code, message), details, requestId), { data, code });
 }
 
 export const get = async (path, signal) => (await exchange('GET', path, { signal })).data;
@@ -71,7 +85,7 @@ export const get = async (path, signal) => (await exchange('GET', path, { signal
 export const send = async (method, path, body, headers) => (await exchange(method, path, { body, headers })).data;
 
 /** A call of Mesos' operator API, such as `DRAIN_AGENT`. */
-export const operate = (type, body) => send('POST', '/mesos/api/v1', { type, [type.toLowerCase()]: body });
+export const operate = (type, body, headers) => send('POST', '/mesos/api/v1', { type, [type.toLowerCase()]: body }, headers);
 
 /** A call of the package API, such as `package/search`, with the version of its response. */
 export async function cosmos(call, body, version = 1, conditions = {}) {

@@ -1,13 +1,14 @@
 // The stream of changed ids. Browsers open only six connections to a host, for all tabs together, so one tab holds the
 // stream and hands its events on. Locks need HTTPS or localhost; without them each tab has a stream while it is visible.
 import { OVERVIEW } from './api.js';
+import { may } from './session.js';
 import { store } from './store.js';
 
 /** The master sends an event at least every 20 s. */
 const SILENCE_MS = 45000;
 const RETRY_MAX_MS = 10000;
 
-/** `live`, `lost` or `no-leader`. */
+/** `live`, `lost`, `no-leader`, or `refused` for a user without a role. */
 export const connection = store('live');
 
 const listeners = new Set();
@@ -40,7 +41,8 @@ function listen(signal) {
   const lost = () => {
     source.close();
     clearTimeout(timer);
-    publish({ state: 'lost', changed: { session: ['*'] } }); // the reason may be that the login has ended
+    // The reason may be that the login has ended, or that the roles have changed.
+    publish({ state: may.view() ? 'lost' : 'refused', changed: { session: ['*'] } });
     timer = setTimeout(open, pause * (0.8 + 0.4 * Math.random()));
     pause = Math.min(RETRY_MAX_MS, pause * 1.5);
   };

@@ -21,6 +21,7 @@ const problems = reading => reading.findings.filter(one => one.severity === 'err
 export async function withReading(file, work, signal) {
   const read = refused => post('read', { ...file, name: isYaml(file.text) ? 'definition.yaml' : 'definition.json', refused }, signal);
   const reading = await read([]);
+  for (const one of reading.findings) one.message = one.message.replace(/Set them with --var[^;]*/, 'Write their values into the text');
   if (!reading.valid) throw Object.assign(new ApiError(422, 'The definition has errors.', problems(reading)), { reading });
   try {
     return await work(reading);

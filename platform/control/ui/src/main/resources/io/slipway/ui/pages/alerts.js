@@ -1,6 +1,6 @@
 // Who is told of problems, and which problems are silenced. URLs and tokens are written here, and never read.
 import { html } from 'htm/preact';
-import { send } from '../core/api.js';
+import { IF_NEW, send } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { number } from '../core/format.js';
 import { may } from '../core/session.js';
@@ -37,8 +37,8 @@ const ReceiverActions = ({ of }) => of.server && html`
   <span class="row">
     <${Action} label="Test" title="Test ${of.name}" kind="small" done="${of.name} has accepted the test."
       run=${() => send('POST', `${path(of.name)}/test`)} />
-    <${Action} label="Change" title="Change ${of.name}" confirm="Save" kind="small" done="Changed ${of.name}."
-      run=${values => send('PATCH', path(of.name), fields(values))}><${Fields} of=${of} /><//>
+    <${Action} label="Change" title="Change ${of.name}" confirm="Save" kind="small" done="Changed ${of.name}." version=${of.version}
+      run=${(values, { unchanged }) => send('PATCH', path(of.name), fields(values), unchanged)}><${Fields} of=${of} /><//>
     <${Action} label="Remove" title="Remove ${of.name}" kind="small danger" done="Removed ${of.name}."
       run=${() => send('DELETE', path(of.name))}><p>The alerts that wait for it are dropped.</p><//>
   </span>`;
@@ -72,7 +72,7 @@ export const Page = () => html`
     ${may.develop() && html`<${Silence} />`}
     ${(may.operate() || may.own()) && html`
       <${Action} label="Add a receiver" confirm="Add" kind="primary" done="Added the receiver."
-        run=${values => send('PUT', path(values.name), fields(values))}>
+        run=${values => send('PUT', path(values.name), fields(values), IF_NEW)}>
         <${Input} name="name" label="Name" required
           help=${may.operate() ? undefined : "It begins with the team's name, as in shop-chat."} />
         <${Input} name="type" label="Type" options=${['webhook', 'slack', 'alertmanager', 'heartbeat']} />

@@ -1,9 +1,8 @@
 // Jobs, their runs, and their form.
 import { html } from 'htm/preact';
-import { ApiError, get, send } from '../core/api.js';
+import { exchange, get, ifStill, send } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { count, duration, mebibytes, millis, moment, sentence } from '../core/format.js';
-import { same } from '../core/json.js';
 import { go, links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
 import { DocumentEditor } from '../forms/document.js';
@@ -19,8 +18,9 @@ const CRUMBS = [['Jobs', '/ui/jobs']];
 const api = id => `/v1/jobs/${encodeURIComponent(id)}`;
 const pathOf = id => `/${id.replaceAll('.', '/')}`;
 
-const RunNow = ({ id, kind }) => may.change(pathOf(id))
-  && html`<${Action} label="Run now" kind=${kind} run=${() => send('POST', `${api(id)}/runs`, {})} done="Started ${id}." />`;
+const RunNow = ({ id, kind }) => may.change(pathOf(id)) && html`
+  <${Action} label="Run now" kind=${kind} done="Started ${id}."
+    run=${(values, { key }) => send('POST', `${api(id)}/runs`, {}, { 'Idempotency-Key': key })} />`;
 
 /** How long the last runs took, oldest first. */
 function Trend({ runs }) {
@@ -82,7 +82,7 @@ function RunActions({ job, run }) {
 
 const interval = run => run.intervalEnd && html`<small>For ${moment(run.intervalEnd)}</small>`;
 
-function Details({ job }) {
+function Details({ job, source }) {
   const runs = runsOf(job);
   const measured = runs.filter(run => run.status === 'success' || run.status === 'failed').reverse();
   const columns = [
@@ -92,7 +92,11 @@ function Details({ job }) {
     { name: 'Actions', unnamed: true, cell: run => html`<${RunActions} job=${job.id} run=${run} />` },
   ];
   const schedule = one => html`
-    <div><code>${one.cron}</code> ${one.timezone}, ${one.enabled ? html`next <${Time} at=${one.nextRunAt} />` : 'off'}</div>`;
+    <div class="row" key=${one.id}>
+      <span><code>${one.cron}</code> ${one.timezone}, ${one.enabled ? html`next <${Time} at=${one.nextRunAt} />` : 'off'}</span>
+      ${job.schedules.length > 1 && may.change(pathOf(job.id))
+        && html`<${Pause} job=${job.id} schedule=${one} name=${one.id} kind="small" source=${source} />`}
+    </div>`;
   const trend = html`<${Trend} runs=${measured.map(run => ({ failed: run.status === 'failed', seconds: seconds(run) }))} />`;
   return html`
     <div class="columns">
@@ -113,16 +117,17 @@ function Details({ job }) {
     </div>`;
 }
 
-function Pause({ job, source }) {
-  const enabled = !job.schedules.some(schedule => schedule.enabled);
+/** Each schedule has its own switch, because one that is off may be meant to stay so. */
+function Pause({ job, schedule: { id, enabled: was }, name = 'schedule', kind, source }) {
+  const enabled = !was;
   const run = async () => {
-    for (const { nextRunAt, nextRuns, ...schedule } of job.schedules) {
-      await send('PUT', `${api(job.id)}/schedules/${encodeURIComponent(schedule.id)}`, { ...schedule, enabled });
-    }
+    const path = `${api(job)}/schedules/${encodeURIComponent(id)}`;
+    const { data: { nextRunAt, nextRuns, ...schedule }, version } = await exchange('GET', path);
+    await send('PUT', path, { ...schedule, enabled }, ifStill(version));
   };
   return html`
-    <${Action} label=${enabled ? 'Resume schedule' : 'Pause schedule'} run=${run}
-      done=${enabled ? 'It runs by its schedule again.' : 'It only runs on request now.'}
+    <${Action} label="${enabled ? 'Resume' : 'Pause'} ${name}" kind=${kind} run=${run}
+      done=${enabled ? 'It runs by this schedule again.' : 'It no longer runs by this schedule.'}
       children=${source && !enabled && html`<${Undone} of=${source} />`} />`;
 }
 
@@ -137,10 +142,10 @@ function Job({ id }) {
         <${Action} label="Delete" title="Delete ${id}" kind="danger" run=${remove} done="Deleted ${id}.">
           <p>Its active runs are stopped. Its schedules and history are removed.</p><${Undone} of=${source} />
         <//>
-        ${state.data.schedules?.length > 0 && html`<${Pause} job=${state.data} source=${source} />`}
+        ${state.data.schedules?.length === 1 && html`<${Pause} job=${id} schedule=${state.data.schedules[0]} source=${source} />`}
         <a class="button" data-key="e" href="${links.job(id)}/-/edit">Edit</a><${RunNow} id=${id} kind="primary" />`}
     <//>
-    <${Loaded} state=${state}>${job => html`<${Source} of=${source} /><${Details} job=${job} />`}<//>`;
+    <${Loaded} state=${state}>${job => html`<${Source} of=${source} /><${Details} job=${job} source=${source} />`}<//>`;
 }
 
 const Output = ({ id }) => html`
@@ -151,22 +156,21 @@ const Output = ({ id }) => html`
 function Form({ id }) {
   const blank = { id: ownFolder().slice(1).replaceAll('/', '.'), run: { cpus: 0.1, mem: 128, disk: 0 } };
   const load = async () => {
-    const job = id ? await get(`${api(id)}?embed=schedules`) : blank;
-    return { ...job, schedules: (job.schedules ?? []).map(({ nextRunAt, nextRuns, ...schedule }) => schedule) };
+    const { data: job, version } = id ? await exchange('GET', `${api(id)}?embed=schedules`) : { data: blank };
+    return { base: { ...job, schedules: (job.schedules ?? []).map(({ nextRunAt, nextRuns, ...schedule }) => schedule) }, version };
   };
-  // Jobs have no version that the master could check, so the definition is compared just before it is replaced.
-  const save = async ({ definition: job }, { base }) => {
-    if (id && !same(await load(), base)) throw new ApiError(412, `${id} has been changed in the meantime.`);
-    await (id ? send('PUT', `/v0/scheduled-jobs/${encodeURIComponent(id)}`, job) : send('POST', '/v0/scheduled-jobs', job));
+  const save = async ({ definition }, { version }) => {
+    const job = await (id ? send('PUT', `/v0/scheduled-jobs/${encodeURIComponent(id)}`, definition, ifStill(version ?? 'unknown'))
+      : send('POST', '/v0/scheduled-jobs', definition));
     announce(`Saved ${job.id}.`);
     go(links.job(job.id));
   };
   return html`
     <${Heading} title=${id ? `Edit ${id}` : 'Create a job'} crumbs=${CRUMBS} />
     <${Undone} of=${useSource('job', id)} />
-    <${Loaded} state=${useData(`job ${id}`, { load, once: true })}>${base => html`
-      <${DocumentEditor} name="job ${id ?? ''}" start=${{ base }} sections=${() => jobSections(!id)} save=${save}
-        current=${id && (async () => ({ base: await load() }))} label="Save" cancel=${id ? links.job(id) : '/ui/jobs'} />`}
+    <${Loaded} state=${useData(`job ${id}`, { load, once: true })}>${start => html`
+      <${DocumentEditor} name="job ${id ?? ''}" start=${start} sections=${() => jobSections(!id)} save=${save}
+        current=${id && load} label="Save" cancel=${id ? links.job(id) : '/ui/jobs'} />`}
     <//>`;
 }
 

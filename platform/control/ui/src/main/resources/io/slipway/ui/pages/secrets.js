@@ -32,9 +32,10 @@ async function restartUsers(id, force) {
   if (refused.length) throw Object.assign(refused[0], { message: refused.map(error => error.message).join(' ') });
 }
 
-/** Repeating it after a refused restart is harmless: the same value makes no new version. */
-async function change(secret, query, { value, restart, force }) {
-  await send('PATCH', path(secret.id) + query, { value });
+/** After a refused restart, the next try does not save the same again. */
+async function change(secret, query, { value, restart, force }, attempt) {
+  if (attempt.saved !== `${query} ${value}`) await send('PATCH', path(secret.id) + query, { value }, attempt.unchanged);
+  attempt.saved = `${query} ${value}`;
   if (restart) await restartUsers(secret.id, force);
 }
 
@@ -53,13 +54,14 @@ function EarlierVersions({ secret }) {
 const SecretActions = ({ secret, source }) => may.change(`/${secret.id}`) && html`
   <span class="row">
     <${Action} label="Change" title="Change ${secret.id}" confirm="Save" kind="small" done="Changed ${secret.id}."
-      forcible run=${values => change(secret, '', values)}>
+      forcible version=${secret.version} run=${(values, attempt) => change(secret, '', values, attempt)}>
       <p>Tasks get the new value when they start.</p><${Input} ...${VALUE} /><${Restart} secret=${secret} />
       <${Undone} of=${source} />
     <//>
     ${secret.versions.length > 1 && html`
       <${Action} label="Roll back" title="Roll back ${secret.id}" kind="small" done="Rolled back ${secret.id}."
-        forcible run=${values => change(secret, `?rollback=${parseInt(values.version, 10)}`, values)}>
+        forcible version=${secret.version}
+        run=${(values, attempt) => change(secret, `?rollback=${parseInt(values.version, 10)}`, values, attempt)}>
         <${EarlierVersions} secret=${secret} /><${Restart} secret=${secret} /><${Undone} of=${source} />
       <//>`}
     ${secret.outdated > 0 && html`

@@ -1,7 +1,7 @@
 // Teams with their members, quota, policy, secrets and names in the network. Admins and owners change them here.
 import { html } from 'htm/preact';
 import { useState } from 'preact/hooks';
-import { exchange, send, withQuery } from '../core/api.js';
+import { IF_NEW, ifStill, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { RESOURCES } from '../core/format.js';
 import { go, links } from '../core/router.js';
@@ -15,10 +15,18 @@ import { SetQuota, Use } from './quotas.js';
 
 const TEAMS = '/slipway/v1/teams';
 const TOKENS = '/acs/api/v1/tokens';
+const ROLES = ['developer', 'viewer', 'owner'];
 const WATCH = { watch: { services: '*', events: '*', secrets: '*', users: '*' } };
 
 const path = name => `${TEAMS}/${encodeURIComponent(name)}`;
-const change = (team, body) => send('PATCH', path(team.name), body);
+const change = (team, body, headers) => send('PATCH', path(team.name), body, headers);
+
+/** The masters would give an entry that exists the new role. The version makes sure that `taken` still holds. */
+function addTo(team, list, entry, taken) {
+  if (taken) throw new Error(`The team has ${entry.name} already. Nothing was changed.`);
+  return change(team, { [list]: [entry] }, ifStill(team.version));
+}
+
 const split = (text = '') => text.split(/[,\s]+/).filter(Boolean);
 const workloads = team => Object.entries(team.workloads)
   .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`).join(', ');
@@ -30,11 +38,12 @@ function Create() {
       members: split(values.developers).map(name => ({ name, role: 'developer' })),
       names: split(values.hosts).map(host => ({ name: `host:${host}` })),
       limits: Object.fromEntries(['cpus', 'mem'].filter(name => values[name]).map(name => [name, Number(values[name])])),
-    });
+    }, IF_NEW);
     go(`/ui/teams/${values.team}`);
   };
   return html`
-    <${Action} label="Create a team" confirm="Create" kind="primary" run=${run} done="Created the team.">
+    <${Action} label="Create a team" confirm="Create" kind="primary" run=${run} done="Created the team."
+      advice=${{ conflict: 'If the cause is the quota or the policy, tick the box to create it anyway.' }}>
       <${Input} name="team" label="Name" required
         help="The team shop has the group /shop. With logins, what runs there gets the team's Unix user at its next start." />
       <${Input} name="description" label="Description" />
@@ -64,12 +73,20 @@ const Teams = ({ stays }) => html`
     <//>
   <//>`;
 
+const ChangeRole = ({ team, list, name, roles }) => html`
+  <${Action} label="Change role" title="Change the role of ${name}" confirm="Save" kind="small" done="Changed the role."
+    version=${team.version} run=${({ role }, { unchanged }) => change(team, { [list]: [{ name, role }] }, unchanged)}>
+    <${Input} name="role" label="New role" options=${roles} help="It replaces all their roles in ${team.path}." />
+  <//>`;
+
 function Members({ team }) {
-  const rows = ['members', 'groups'].flatMap(list => team[list].map((one, i) => ({ ...one, list, id: `${list} ${i}` })))
+  const rows = ['members', 'groups']
+    .flatMap(list => team[list].map(one => ({ ...one, list, id: `${list} ${one.name} ${one.role} ${one.path}` })))
     .filter(row => !team.accounts?.some(account => account.uid === row.name));
-  const [advice, setAdvice] = useState('');
-  const apply = body => exchange('PATCH', path(team.name), { body }).then(answer => setAdvice(answer.warnings));
-  const add = values => apply({ [values.group ? 'groups' : 'members']: [{ name: values.member, role: values.role }] });
+  const add = ({ group, member: name, role }) => {
+    const list = group ? 'groups' : 'members';
+    return addTo(team, list, { name, role }, team[list].some(one => one.name === name && (one.path ?? team.path) === team.path));
+  };
   const columns = [
     { name: 'Member', cell: row => html`${row.name} ${row.list === 'groups' && html`<span class="badge">Group</span>`}` },
     { name: 'Role', cell: row => `${row.role} of ${row.path ?? team.path}` },
@@ -77,35 +94,40 @@ function Members({ team }) {
       name: 'Actions',
       unnamed: true,
       cell: row => html`
-        <${Action} label="Remove" title="Remove ${row.name}" kind="small danger" done="Removed ${row.name}."
-          run=${() => apply({ remove: { [row.list]: [row.name] } })}><p>All their roles in ${team.path} end.</p><//>`,
+        <span class="row">
+          <${ChangeRole} team=${team} list=${row.list} name=${row.name} roles=${ROLES.filter(role => role !== row.role)} />
+          <${Action} label="Remove" title="Remove ${row.name}" kind="small danger" done="Removed ${row.name}."
+            run=${() => change(team, { remove: { [row.list]: [row.name] } })}><p>All their roles in ${team.path} end.</p><//>
+        </span>`,
     },
   ];
   const tools = may.manage(team.name) && html`
     <${Action} label="Add a member" confirm="Add" kind="small" run=${add} done="Added the member.">
-      <${Input} name="member" label="Name" required /><${Input} name="role" label="Role" options=${['developer', 'viewer', 'owner']} />
+      <${Input} name="member" label="Name" required /><${Input} name="role" label="Role" options=${ROLES} />
       <${Input} type="checkbox" name="group" label="It is a group of the identity provider" />
     <//>`;
   return html`
     <${Card} title="Members" aside=${tools}>
-      <div role="status">${advice && html`<${Note} kind="wait">Still to do: ${advice}<//>`}</div>
       <${Table} label="Members" columns=${columns} rows=${rows} />
     <//>`;
 }
 
-const Token = ({ of }) => html`
+const Token = ({ of, onRevoked }) => html`
   <div class="row">
     <span>${of.name}<small>Last used: ${of.used ? html`<${Time} at=${of.used} />` : 'never'}.
       ${' '}Ends: <${Time} at=${of.expires} /></small></span>
     <${Action} label="Revoke" title="Revoke ${of.name}" kind="small danger" done="Revoked ${of.name}."
-      run=${() => send('DELETE', `${TOKENS}/${of.id}`)}><p>The programs that use it lose their access at once.</p><//>
+      run=${() => send('DELETE', `${TOKENS}/${of.id}`).then(() => onRevoked(of.id))}>
+      <p>The programs that use it lose their access at once.</p>
+    <//>
   </div>`;
 
 function Accounts({ team }) {
   const [created, setCreated] = useState(null);
+  const forget = id => setCreated(shown => (shown?.id === id ? null : shown));
   const columns = [
     { name: 'Account', cell: row => html`${row.uid}<small>${team.members.find(one => one.name === row.uid)?.role}</small>` },
-    { name: 'Tokens', cell: row => row.tokens.map(token => html`<${Token} key=${token.id} of=${token} />`) },
+    { name: 'Tokens', cell: row => row.tokens.map(token => html`<${Token} key=${token.id} of=${token} onRevoked=${forget} />`) },
     {
       name: 'Actions',
       unnamed: true,
@@ -115,14 +137,17 @@ function Accounts({ team }) {
             run=${({ name, expires }) => send('POST', TOKENS, { name, expires, uid: row.uid }).then(setCreated)}>
             <${Input} name="name" label="What it is for" required /><${Input} name="expires" label="Valid for" value="90d" required />
           <//>
+          <${ChangeRole} team=${team} list="accounts" name=${row.name} roles=${['developer', 'viewer']} />
           <${Action} label="Delete" title="Delete ${row.uid}" kind="small danger" done="Deleted ${row.uid}."
-            run=${() => change(team, { remove: { accounts: [row.name] } })}><p>All its tokens end.</p><//>
+            run=${() => change(team, { remove: { accounts: [row.name] } }).then(() => row.tokens.forEach(one => forget(one.id)))}>
+            <p>All its tokens end.</p>
+          <//>
         </span>`,
     },
   ];
   const tools = html`
     <${Action} label="Add a CI account" confirm="Add" kind="small" done="Added the account."
-      run=${({ account, role }) => change(team, { accounts: [{ name: account, role }] })}>
+      run=${({ account, role }) => addTo(team, 'accounts', { name: account, role }, team.accounts.some(one => one.name === account))}>
       <${Input} name="account" label="Name" required help="Such as deploy." />
       <${Input} name="role" label="Role" options=${['developer', 'viewer']} />
     <//>`;
@@ -137,15 +162,15 @@ function Accounts({ team }) {
 }
 
 function Settings({ team, source }) {
-  const save = values => change(team, {
+  const save = (values, { unchanged }) => change(team, {
     pool: values.pool === team.pool?.name ? undefined : values.pool,
     exclusive: Boolean(values.pool && values.exclusive),
     countsDisk: Boolean(values.counts),
     receiverHosts: split(values.hosts),
     remove: { receiverHosts: team.receiverHosts },
-  });
+  }, unchanged);
   return html`
-    <${Action} label="Change settings" confirm="Save" run=${save} done="Saved.">
+    <${Action} label="Change settings" confirm="Save" run=${save} version=${team.version} done="Saved.">
       <${Input} name="pool" label="Pool" value=${team.pool?.name} help="A value of the nodes' attribute pool. Empty for none." />
       <${Input} name="exclusive" type="checkbox" value="yes" defaultChecked=${team.pool?.exclusive}
         label="Keep these nodes for their teams" />
@@ -160,8 +185,9 @@ const poolOf = ({ pool }) => (pool
 
 const NameActions = ({ team, row: { name, sharedWith } }) => html`
   <span class="row">
-    <${Action} label="Share" title="Share ${name}" confirm="Save" kind="small" done="Saved."
-      run=${({ teams }) => change(team, { remove: { names: [name] }, names: [{ name, sharedWith: split(teams) }] })}>
+    <${Action} label="Share" title="Share ${name}" confirm="Save" kind="small" done="Saved." version=${team.version}
+      run=${({ teams }, { unchanged }) =>
+        change(team, { remove: { names: [name] }, names: [{ name, sharedWith: split(teams) }] }, unchanged)}>
       <${Input} name="teams" label="Other teams that may use it" value=${sharedWith.join(', ')} />
     <//>
     <${Action} label="Release" title="Release ${name}" kind="small danger" done="Released the name."

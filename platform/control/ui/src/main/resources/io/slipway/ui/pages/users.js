@@ -18,6 +18,13 @@ const describe = one => (one.path === '/' ? one.role : `${one.role} of ${one.pat
 const Password = ({ name = 'password', label, autocomplete = 'new-password' }) =>
   html`<${Input} name=${name} label=${label} type="password" autocomplete=${autocomplete} required />`;
 
+const NewPassword = ({ label }) => html`<${Password} label=${label} /><${Password} name="again" label="Repeat the password" />`;
+
+function newPassword({ password, again }) {
+  if (password !== again) throw new Error('The two passwords differ. Nothing was changed.');
+  return password;
+}
+
 const RoleInputs = () => html`
   <${Input} name="role" label="Role" options=${ROLES} />
   <${Input} name="path" label="Path" value="/" required help="The group of a viewer or developer; / for the other roles." />`;
@@ -35,13 +42,15 @@ const GroupRoles = ({ user }) => user.is_remote && html`
   ${user.group_grants.map(one => html`<div>${describe(one)} <span class="badge">By group</span></div>`)}
   <small><${Folded} text="Groups at the provider: ${user.groups.join(', ') || 'none'}" /></small>`;
 
-const UserActions = ({ user: { uid, is_service: isService, is_remote: isRemote } }) => html`
+const UserActions = ({ user: { uid, version, is_service: isService, is_remote: isRemote } }) => html`
   <span class="row">
     <${Action} label="Add a role" title="Give ${uid} a role" confirm="Add" kind="small" done="Added the role."
       run=${values => grant(uid, values)}><${RoleInputs} /><//>
     ${!isService && !isRemote && html`
       <${Action} label="Set password" title="Set the password of ${uid}" kind="small" done="Changed the password."
-        run=${({ password }) => send('PATCH', path(uid), { password })}><${Password} label="New password" /><//>`}
+        version=${version} run=${(values, { unchanged }) => send('PATCH', path(uid), { password: newPassword(values) }, unchanged)}>
+        <p>All their logins end.</p><${NewPassword} label="New password" />
+      <//>`}
     <${Action} label="Remove" title="Remove ${uid}" kind="small danger" done="Removed ${uid}."
       run=${() => send('DELETE', path(uid))}><p>All their logins and tokens end.</p><//>
   </span>`;
@@ -58,21 +67,18 @@ const USERS = [
 ];
 
 function Users() {
-  const add = async values => {
-    await send('PUT', path(values.uid), { description: values.description, password: values.password });
-    await grant(values.uid, values).catch(error => {
-      throw new Error(`${values.uid} has been added, but without a role: ${error.message}`);
-    });
-  };
+  const add = values => send('PUT', path(values.uid), {
+    description: values.description, password: newPassword(values), grants: [{ role: values.role, path: values.path }],
+  });
   const tools = html`
     <${Action} label="Add a user" confirm="Add" kind="primary" run=${add} done="Added the user.">
       <${Input} name="uid" label="Name" required /><${Input} name="description" label="Description" />
-      <${Password} label="Password" /><${RoleInputs} />
+      <${NewPassword} label="Password" /><${RoleInputs} />
     <//>`;
   return html`<${List} list=${useList('users', { sort: 'id', watch: { users: '*' } })} label="Users" columns=${USERS} tools=${tools} />`;
 }
 
-const TOKEN_COLUMNS = [
+const tokenColumns = onRevoked => [
   { name: 'Token', sort: 'name', cell: token => html`${token.name}<small>${token.uid}</small>` },
   { name: 'Created', sort: '-created', minor: true, cell: token => html`<${Time} at=${token.created} />` },
   { name: 'Last used', sort: '-used', cell: token => html`<${Time} at=${token.used} />` },
@@ -82,12 +88,15 @@ const TOKEN_COLUMNS = [
     unnamed: true,
     cell: token => html`
       <${Action} label="Revoke" title="Revoke ${token.name}" kind="small danger" done="Revoked the token."
-        run=${() => send('DELETE', `${TOKENS}/${encodeURIComponent(token.id)}`)}><p>Programs that use it are refused.</p><//>`,
+        run=${() => send('DELETE', `${TOKENS}/${encodeURIComponent(token.id)}`).then(() => onRevoked(token.id))}>
+        <p>Programs that use it are refused.</p>
+      <//>`,
   },
 ];
 
 function Tokens() {
   const [created, setCreated] = useState(null);
+  const forget = id => setCreated(shown => (shown?.id === id ? null : shown));
   const list = useList('tokens', { parameters: { all: may.administer() }, sort: '-created', watch: { users: '*' } });
   const tools = html`
     <${Action} label="Create a token" confirm="Create" kind="primary"
@@ -99,7 +108,7 @@ function Tokens() {
     <div role="status">
       ${created && html`<${Note} kind="ok">Copy the token now; it is not shown again.<${Address} text=${created.token} /><//><p />`}
     </div>
-    <${List} list=${list} label="Tokens" columns=${TOKEN_COLUMNS} tools=${tools} none="There are no API tokens." />`;
+    <${List} list=${list} label="Tokens" columns=${tokenColumns(forget)} tools=${tools} none="There are no API tokens." />`;
 }
 
 const AUDIT = [
@@ -109,7 +118,7 @@ const AUDIT = [
     name: 'What',
     cell: line => html`
       <code>${line.method ? `${line.method} ${line.path}` : line.kind}</code>
-      <small><${Folded} text=${[line.query, line.concerns].filter(Boolean).join(' · ')} /></small>`,
+      <small><${Folded} text=${[line.query, line.concerns, line.action].filter(Boolean).join(' · ')} /></small>`,
   },
   { name: 'Outcome', sort: 'outcome', cell: line => html`<${Status} is=${line.outcome ?? 'unknown'} />` },
 ];
@@ -123,13 +132,14 @@ export function Page({ parts: [id] }) {
     .filter(([one]) => may.administer() || one === 'tokens' || (one === 'audit' && may.own()))
     .map(([one, name, View]) => ({ id: one, name, View, to: `/ui/users/${one}` }));
   const tab = tabs.find(one => one.id === id) ?? tabs[0];
-  const change = values => send('POST', '/acs/api/v1/auth/password', { old: values.old, new: values.new });
+  const change = values => send('POST', '/acs/api/v1/auth/password', { old: values.old, new: newPassword(values) });
   return html`
     <${Heading} title="Users and tokens">
       ${user && !remote && html`
         <${Action} label="Change my password" confirm="Change" run=${change} done="Changed your password.">
           <${Password} name="old" label="Present password" autocomplete="current-password" />
-          <${Password} name="new" label="New password" />
+          <${NewPassword} label="New password" />
+          <p>All your logins end, this one too. Log in again with the new password.</p>
         <//>`}
     <//>
     ${user ? html`<${Tabs} of=${tabs} current=${tab.id} /><${Card}><${tab.View} /><//>` : html`

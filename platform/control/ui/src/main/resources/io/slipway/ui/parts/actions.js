@@ -1,6 +1,7 @@
-// Buttons that change something. A failure stays at its button or in its dialog, in the words of the server.
+// Buttons that change something. A failure stays at its button or in its dialog.
 import { html } from 'htm/preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { ifStill, warned } from '../core/api.js';
 import { refreshAll } from '../core/changes.js';
 import { announce, Problem } from './basics.js';
 
@@ -12,6 +13,7 @@ export function useWork() {
     if (busy.current) return false;
     busy.current = true;
     setState({ busy: true });
+    warned.set([]);
     try {
       await work();
       setState({});
@@ -25,8 +27,11 @@ export function useWork() {
       refreshAll();
     }
   };
-  return { ...state, run, clear: () => setState({}) };
+  return { ...state, run, running: () => busy.current, clear: () => setState({}) };
 }
+
+/** Whether it is the second click of a double click, which may land on what the first has brought up. */
+const isRepeated = event => event.detail > 1;
 
 /** A modal dialog. The browser keeps the focus in it, closes it with Esc, and returns the focus afterwards. */
 export function Dialog({ title, onClose, children }) {
@@ -54,11 +59,15 @@ export function Input({ label, help, options, lines, value, ...rest }) {
 /**
  * A button with words. With children it asks first, in a dialog that has them as its content.
  *
- * @param run does the work; it gets the `values` of the dialog's fields, and `force` after a refusal by a deployment
+ * @param run does the work; it gets the `values` of the dialog's fields, and `force` after a refusal by a deployment.
+ *   Its second argument is the same for each try after one click: a random `key`, and the `version` at that time as
+ *   the headers `unchanged`
+ * @param advice what to add to an error, by its code
  * @param done the message after it
  * @param typed what has to be typed to confirm it
  */
-export function Action({ label, title = label, confirm = label, kind = '', run, done, typed, forcible, children }) {
+export function Action({ label, title = label, confirm = label, kind = '', run, done, typed, forcible, version, advice, children }) {
+  const attempt = useRef();
   const [open, setOpen] = useState(false);
   const work = useWork();
   const close = () => {
@@ -74,12 +83,14 @@ export function Action({ label, title = label, confirm = label, kind = '', run, 
     const checked = () => {
       if (typed && values.typed !== typed) throw new Error(`Nothing was changed: type ${typed} to confirm.`);
       if (blind) throw new Error('Nothing was changed, because the volumes cannot be listed. Open this dialog again.');
-      return run(values);
+      return run(values, attempt.current);
     };
     if (await work.run(checked, done)) setOpen(false);
   };
-  const click = async () => {
-    if (children || !await work.run(() => run({}), done)) setOpen(true);
+  const click = async event => {
+    if (isRepeated(event) || work.running()) return;
+    attempt.current = { key: crypto.getRandomValues(new Uint32Array(4)).join('-'), unchanged: ifStill(version) };
+    if (children || !await work.run(() => run({}, attempt.current), done)) setOpen(true);
   };
   return html`
     <button type="button" class=${kind} aria-disabled=${work.busy} onClick=${click}>${label}</button>
@@ -89,9 +100,11 @@ export function Action({ label, title = label, confirm = label, kind = '', run, 
           ${children}
           ${typed && html`<${Input} name="typed" label="Type ${typed} to confirm" required />`}
           <${Problem} error=${work.error} />
+          ${advice?.[work.error?.code] && html`<p>${advice[work.error.code]}</p>`}
           <div class="row end">
             <button type="button" onClick=${close}>Cancel</button>
-            <button class=${kind.includes('danger') || locked ? 'danger filled' : 'primary'} aria-disabled=${work.busy}>
+            <button class=${kind.includes('danger') || locked ? 'danger filled' : 'primary'} aria-disabled=${work.busy}
+              onClick=${event => isRepeated(event) && event.preventDefault()}>
               ${locked ? 'Replace the running deployment' : confirm}
             </button>
           </div>
