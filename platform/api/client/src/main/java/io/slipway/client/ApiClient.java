@@ -1,6 +1,5 @@
 package io.slipway.client;
 
-import java.util.Locale;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
 import io.slipway.http.Headers;
@@ -14,6 +13,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +85,9 @@ final class ApiClient {
 
     /** The headers of a request that may change something. */
     private Headers changing() {
-        return precondition.with("Accept", "application/json").with("X-Slipway-Refuse", refusal.name().toLowerCase(Locale.ROOT));
+        return precondition
+                .with("Accept", "application/json")
+                .with("X-Slipway-Refuse", refusal.name().toLowerCase(Locale.ROOT));
     }
 
     /** An object with its version. */

@@ -59,6 +59,11 @@ public final class Jobs {
         new Jobs(api.expecting(read.version())).updateSchedule(job, read.json().with("enabled", enabled));
     }
 
+    /** Returns normally if permissions and policies allow a definition. Changes nothing. */
+    public void check(String id, Json definition) {
+        Json unused = api.send("POST", SCHEDULED + "/" + Paths.segment(id) + "/check", definition);
+    }
+
     /** @param stopRuns whether to stop active runs; otherwise they prevent the removal */
     public void remove(String id, boolean stopRuns) {
         Json unused = api.send("DELETE", path(id) + "?stopCurrentJobRuns=" + stopRuns, Json.MISSING);

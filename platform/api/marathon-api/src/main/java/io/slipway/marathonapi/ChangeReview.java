@@ -72,6 +72,11 @@ public interface ChangeReview {
         check(before, after);
     }
 
+    /** As {@link #checkJob}, for a change that is not made. */
+    default void checkJobDryRun(Group before, Group after) {
+        checkJob(before, after);
+    }
+
     /** As {@link #check}, for the way back from a deployment or release that has not ended. */
     default void checkUndo(Group before, Group after) {
         check(before, after);

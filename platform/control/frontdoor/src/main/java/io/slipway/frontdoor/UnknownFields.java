@@ -1,6 +1,5 @@
 package io.slipway.frontdoor;
 
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 
 /**
  * Finds the fields of a request that the record of its route does not have, and the misspelt parameters of a change.
@@ -56,7 +56,8 @@ public record UnknownFields(PathTable paths, HttpHandler inside) implements Http
             warnings.addAll(warnings(request, route.request().type(), is));
         }
         if (refuses && !warnings.isEmpty()) {
-            return CompletableFuture.completedStage(HttpResponse.message(400, "Nothing was changed: " + String.join("; ", warnings)));
+            return CompletableFuture.completedStage(
+                    HttpResponse.message(400, "Nothing was changed: " + String.join("; ", warnings)));
         }
         return warnings.isEmpty()
                 ? inside.handle(request)

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs jobs on offers of a Mesos master, as a framework of its own. Its state is in the log, so each nominal time of a
@@ -29,6 +30,7 @@ public final class Jobs implements AutoCloseable {
     public static final String LOG_NAME = "jobs";
 
     private final Engine engine;
+    private volatile Predicate<String> hasSecret = path -> true;
 
     private Jobs(Engine engine) {
         this.engine = engine;
@@ -88,6 +90,15 @@ public final class Jobs implements AutoCloseable {
     /** For the scheduler, which has the named volumes that jobs mount. */
     public VolumeGuests volumes() {
         return engine.volumes();
+    }
+
+    /** How it finds out whether the secrets that a definition names exist. */
+    public void findSecretsWith(Predicate<String> exists) {
+        hasSecret = exists;
+    }
+
+    public boolean hasSecret(String path) {
+        return hasSecret.test(path);
     }
 
     /** The component's health. */

@@ -12,6 +12,7 @@ import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.ReleaseChange;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -161,7 +162,7 @@ class ReleaseChangesTest {
 
     @Test
     void anImageThatCannotBeResolvedIsRefusedWithTheDigestThatRuns() {
-        releases.checks = Checks.of(Checks.Level.HARMFUL);
+        releases.checks = Checks.of(Strictness.HARMFUL);
         releases.live(commit("a", WEB));
         answer = TagResolver.Answer.failed("connection refused");
 
@@ -178,7 +179,7 @@ class ReleaseChangesTest {
 
     @Test
     void withALoginThatOnlyTasksHaveEachReleaseNeedsANewTag() {
-        releases.checks = Checks.of(Checks.Level.HARMFUL);
+        releases.checks = Checks.of(Strictness.HARMFUL);
         answer = TagResolver.Answer.failed("unauthorized");
         String app = WEB.replace("'cmd'", "'uris':['file:///etc/docker.tar.gz'],'cmd'");
 

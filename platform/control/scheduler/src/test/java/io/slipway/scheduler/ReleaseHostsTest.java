@@ -12,6 +12,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.operations.Checks;
@@ -35,7 +36,7 @@ class ReleaseHostsTest {
     private static final String PREVIEW = WEB.replace("/web", "/preview");
     private static final String EDGE = "{'cmd':'edge','env':{'EDGE_GROUP':'external','EDGE_HTTP_PORT':'8080'}}";
 
-    private static final Checks USUAL = Checks.of(Checks.Level.HARMFUL);
+    private static final Checks USUAL = Checks.of(Strictness.HARMFUL);
 
     private final ReleaseCluster releases = new ReleaseCluster();
     private final TestCluster cluster = releases.cluster;

@@ -103,6 +103,7 @@ import io.slipway.volumes.backups.DataBackupsApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
@@ -233,7 +234,9 @@ public final class Components {
                 new TaskCommands(context.agents())));
         scheduler.runJobsWith(new ReleaseRuns(context.shared().jobs()));
         var secrets = context.shared().secrets();
-        scheduler.findSecretsWith(path -> secrets.find(path).isPresent());
+        Predicate<String> hasSecret = path -> secrets.find(path).isPresent();
+        scheduler.findSecretsWith(hasSecret);
+        context.shared().jobs().findSecretsWith(hasSecret);
         scheduler.shareVolumesWith(context.shared().jobs().volumes());
         scheduler.resolveTagsWith(
                 new AgentTags(context.agents(), context.shared().logins()::find));

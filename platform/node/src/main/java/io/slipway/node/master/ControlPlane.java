@@ -160,8 +160,7 @@ public final class ControlPlane {
             process.closers().add("network", shared.network());
         }
         restoration = restored.map(pending -> new Restoration(base, shared, pending, AgentRoutes.when(agents)));
-        local = writes.inFrontOf(
-                shared.enforcement().inFrontOf(new UnknownFields(Components.PATHS, running.router())));
+        local = writes.inFrontOf(shared.enforcement().inFrontOf(new UnknownFields(Components.PATHS, running.router())));
     }
 
     /**

@@ -2,7 +2,9 @@ package io.slipway.node.deploy;
 
 import static io.slipway.node.policy.PolicyCluster.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpResponse;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -142,6 +145,45 @@ class RefusedChangesTest {
         assertThat(client().groups().find("/new")).isEmpty();
         assertThat(client().secrets().list("new")).isEmpty();
         cluster.ok(ADMIN, "POST", "/v2/" + kind + "s?dryRun=true", mistake.of(kind));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'descripton':'a'          | 'disk':0                            | did you mean 'description'
+            'description':'a'         | 'secrets':{'k':{'source':'new/k'}}  | no secret
+            'dependencies':[{'id':'b'}] | 'disk':0                          | does not exist
+            """)
+    void soIsAJob(String field, String ofRun, String error) throws IOException {
+        String job = "{'id':'new.job',%s,'run':{'cmd':'run','cpus':0.1,'mem':32,%s}}".formatted(field, ofRun);
+        Path file = file(job);
+        Files.writeString(
+                file.resolveSibling("folder.yaml"),
+                "{folder: {name: new, path: /new}, secrets: {new/first: {generate: true}}}");
+
+        assertThat(run(REFUSED, "job add " + file)).contains(error);
+        assertThat(run(2, "apply " + file.getParent())).contains(error);
+        assertThatThrownBy(() -> client().jobs().create(Json.parse(job.replace('\'', '"'))))
+                .isInstanceOfSatisfying(
+                        ClientException.class,
+                        e -> assertThat(e.details().toString()).contains(error));
+        assertThat(client().jobs().list()).isEmpty();
+        assertThat(client().secrets().list("new")).isEmpty();
+    }
+
+    @Test
+    void aFolderWithAJobThatAPolicyRefusesChangesNothing() throws IOException {
+        cluster.addDeveloper("ravi", "/ruled");
+        Path file = file("{'id':'ruled.job','run':{'cpus':0.1,'mem':32,'docker':{'image':'a','privileged':true}}}");
+        Files.writeString(
+                file.resolveSibling("folder.yaml"),
+                "{folder: {name: ruled, path: /ruled}, secrets: {ruled/first: {generate: true}}}");
+        StringWriter said = new StringWriter();
+
+        assertThat(cluster.cli("ravi", "slipway apply " + file.getParent(), said, said))
+                .as(said::toString)
+                .isEqualTo(2);
+        assertThat(said.toString()).contains("web.json:1", "privileged");
+        assertThat(client().secrets().list("ruled")).isEmpty();
     }
 
     @Test

@@ -2,8 +2,6 @@ package io.slipway.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.slipway.frontdoor.UnknownFields;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
@@ -12,11 +10,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnknownFieldsTest {
     private static HttpResponse send(HttpRequest request) {
-        return new UnknownFields(
-                        Components.PATHS, any -> CompletableFuture.completedStage(HttpResponse.empty(200)))
+        return new UnknownFields(Components.PATHS, any -> CompletableFuture.completedStage(HttpResponse.empty(200)))
                 .handle(request)
                 .toCompletableFuture()
                 .join();

@@ -58,7 +58,7 @@ public record ClusterCheck(SlipwayClient client) {
                                 translated,
                                 tls,
                                 edge.id()
-                                        + " has no certificate, so the hosts would be unreachable;"
+                                        + " has no certificate, so the hosts would have no HTTPS;"
                                         + " store one as a secret below "
                                         + certificates(edge) + ", or set its option tls.acme-directory")));
             }

@@ -31,6 +31,16 @@ public record Warning(WarningCode code, String message, String app, String subje
         return new Warning(WarningCode.NAME_TAKEN, message, app.toString(), "", field);
     }
 
+    /** About a secret that does not exist. */
+    public static Warning secretMissing(Object app, String path) {
+        return new Warning(
+                WarningCode.SECRET_MISSING,
+                "there is no secret " + path + ", so " + app + " could not start; 'slipway secret list' shows yours,"
+                        + " and 'slipway secret create' adds one",
+                app.toString(),
+                path);
+    }
+
     /** The same, as the reason why the change would not do what it says. */
     public Warning harmfulAt(String field) {
         return new Warning(code, message, app, subject, field);

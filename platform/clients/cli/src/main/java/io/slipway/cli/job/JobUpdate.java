@@ -49,11 +49,12 @@ final class JobUpdate extends ApiCommand {
             throw CommandException.usage("there is nothing to change; use options such as --cron, or -f FILE.");
         }
         Definition given = options.definition(context());
-        Definition written =
-                given == null ? null : SubmissionCheck.updating(given, Kind.JOB, id);
+        Definition written = given == null ? null : SubmissionCheck.updating(given, Kind.JOB, id);
         Job job = written == null
-                ? JobOptions.sent(null, () -> strict.of(client()).jobs().edit(id, read -> options.applied(definition(read))))
-                : JobOptions.sent(written, () -> strict.of(client()).jobs().update(id, options.applied(written.json())));
+                ? JobOptions.sent(
+                        null, () -> strict.of(client()).jobs().edit(id, read -> options.applied(definition(read))))
+                : JobOptions.sent(
+                        written, () -> strict.of(client()).jobs().update(id, options.applied(written.json())));
         if (json()) {
             terminal().json(job.json());
             return;

@@ -164,13 +164,22 @@ final class PolicyReview implements ChangeReview, CallerRights {
 
     @Override
     public void checkJob(Group before, Group after) {
+        requirePrepared(judgedJob(judges.get(), before, after));
+    }
+
+    @Override
+    public void checkJobDryRun(Group before, Group after) {
+        var unused = judgedJob(withOwnPreview(), before, after);
+    }
+
+    private List<Workload> judgedJob(Judge ofPreviews, Group before, Group after) {
         permissions.checkJob(before, after);
         checkDisk(disks.objections(before, after));
         if (judges.get().policies().enforces() && !requester.identity().mayOperate()) {
             names.checkJob(before, after);
         }
-        checkPreviews(judges.get(), before, after, Workload::ofJob);
-        requirePrepared(judged(before, after, Workload::ofJob));
+        checkPreviews(ofPreviews, before, after, Workload::ofJob);
+        return judged(before, after, Workload::ofJob);
     }
 
     /** The workloads that get new tasks. One that breaks its policy can still be scaled down and removed. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.ParsedBody;
+import io.slipway.jobs.definition.Job;
+import io.slipway.jobs.definition.JobApp;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.jobs.schedule.CronExpression.DayFields;
@@ -12,11 +14,16 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.Strictness;
+import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.marathonapi.ValidationFailure.Violation;
 import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.runtime.codes.Warning;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +35,14 @@ final class JobRequest {
 
     private final JsonNode body;
     private final boolean aware;
+    private final Strictness strictness;
     private final List<String> remarks = new ArrayList<>();
     private final Set<String> endWithYear = new HashSet<>();
 
     JobRequest(HttpRequest request) {
         this.body = ParsedBody.take(request, JsonNode.class, AppRequests::parse);
         this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE;
+        this.strictness = Strictness.of(request.headers()::first, Strictness.NOTHING);
     }
 
     /** The warnings about what has been read. */
@@ -69,6 +78,30 @@ final class JobRequest {
                 JobJson.job(body, before == null ? null : before.job().id(), endWithYear);
         remarks.addAll(0, read.remarks());
         return read;
+    }
+
+    /**
+     * Returns normally unless the request asks to be refused for the mistakes that it has. Those of a job that keeps its
+     * definition do not hold up a change of its schedules.
+     */
+    void refuseMistakes(@Nullable Job before, JobJson.Read read, Predicate<String> hasSecret) {
+        if (strictness == Strictness.NOTHING
+                || (strictness == Strictness.HARMFUL && read.job().equals(before))) {
+            return;
+        }
+        List<Violation> mistakes = new ArrayList<>();
+        (strictness == Strictness.ALL ? remarks : read.remarks())
+                .forEach(text -> mistakes.add(new Violation("/", text)));
+        JobApp.of(read.job()).secrets().forEach((name, path) -> {
+            if (!hasSecret.test(path)) {
+                mistakes.add(new Violation(
+                        "/run/secrets/" + name + "/source",
+                        Warning.secretMissing(read.job().id(), path).message()));
+            }
+        });
+        if (!mistakes.isEmpty()) {
+            throw ValidationFailure.notValid(mistakes);
+        }
     }
 
     private void keep(JsonNode stored, boolean scheduled) {

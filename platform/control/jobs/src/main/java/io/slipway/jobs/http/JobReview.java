@@ -41,6 +41,11 @@ record JobReview(ChangeReview review) {
         }
     }
 
+    /** As {@link #checkChange}, as far as permissions and policies go, for a change that is not made. */
+    void checkDryRun(@Nullable Job before, Job after) {
+        review.checkJobDryRun(tree(before), tree(after));
+    }
+
     /**
      * Returns normally if the job may be removed, scheduled, started and stopped.
      *

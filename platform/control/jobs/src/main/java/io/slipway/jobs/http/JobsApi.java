@@ -113,6 +113,11 @@ public final class JobsApi implements HttpHandler {
                     .reads("Job")
                     .returns(200, "Job")
                     .by((api, request, path) -> api.update(request, path.get("id"), true)),
+            Route.of("checkJob", "POST", SCHEDULED + "/{id}/check", Need.CHANGE, "Checks a job against the policies.")
+                    .about(IN_PATH)
+                    .reads("Job")
+                    .returns(200, "Job")
+                    .by((api, request, path) -> api.checkPolicies(request, path.get("id"))),
             Route.of("listSchedules", "GET", JOB + "/schedules", Need.VIEW, "Lists the schedules of a job.")
                     .shows(Shows.OWN)
                     .returns(200, "[Schedule]")
@@ -255,6 +260,7 @@ public final class JobsApi implements HttpHandler {
         return write(201, request, (operations, sent) -> {
             JobJson.Read read = sent.job(null, withSchedules);
             JobReview.of(request).checkChange(null, read.job(), jobs.volumes());
+            sent.refuseMistakes(null, read, jobs::hasSecret);
             JobEntry created = operations.create(read.job(), withSchedules ? read.schedules() : List.of());
             return views.job(created, withSchedules ? SCHEDULES : Set.of());
         });
@@ -266,8 +272,19 @@ public final class JobsApi implements HttpHandler {
             JobEntry before = operations.job(id);
             JobJson.Read read = sent.job(before, withSchedules);
             JobReview.of(request).checkChange(before.job(), read.job(), jobs.volumes());
+            sent.refuseMistakes(before.job(), read, jobs::hasSecret);
             JobEntry updated = operations.update(read.job(), read.schedules(), withSchedules);
             return views.job(updated, withSchedules ? SCHEDULES : Set.of());
+        });
+    }
+
+    /** It changes nothing, and does not need the secrets and jobs that the definition names. */
+    private CompletionStage<HttpResponse> checkPolicies(HttpRequest request, String id) {
+        return write(200, request, (operations, sent) -> {
+            JobEntry before = operations.state().jobs().get(id);
+            Job job = sent.job(before, true).job();
+            JobReview.of(request).checkDryRun(before == null ? null : before.job(), job);
+            return JobJson.write(job);
         });
     }
 

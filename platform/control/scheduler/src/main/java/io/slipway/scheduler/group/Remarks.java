@@ -88,12 +88,7 @@ public final class Remarks {
     public static Stream<Warning> onSecrets(RunSpec spec, Predicate<String> exists) {
         return spec.secrets().entrySet().stream()
                 .filter(secret -> !exists.test(secret.getValue()))
-                .map(secret -> new Warning(
-                        WarningCode.SECRET_MISSING,
-                        "there is no secret " + secret.getValue() + ", so " + spec.id() + " could not start;"
-                                + " 'slipway secret list' shows yours, and 'slipway secret create' adds one",
-                        spec.id().toString(),
-                        secret.getValue(),
-                        "/secrets/" + secret.getKey() + "/source"));
+                .map(secret -> Warning.secretMissing(spec.id(), secret.getValue())
+                        .harmfulAt("/secrets/" + secret.getKey() + "/source"));
     }
 }

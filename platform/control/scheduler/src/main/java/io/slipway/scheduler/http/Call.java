@@ -19,15 +19,14 @@ import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.marathonapi.Timestamps;
-import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /** A request to the API, with the parameters in its path. HEAD is treated as GET. */
 record Call(HttpRequest request, PathParameters path) {
@@ -39,8 +38,6 @@ record Call(HttpRequest request, PathParameters path) {
 
     /** The app, pod or group in the path. */
     static final Target ID = Target.parameter("id");
-
-    private static final String REFUSE = "X-Slipway-Refuse";
 
     /** Begins a route that reads the replicated state, as far as the caller sees it. */
     static Route.Builder reading(String name, String template, String what) {
@@ -103,15 +100,8 @@ record Call(HttpRequest request, PathParameters path) {
     }
 
     /** Which warnings refuse the request, as its header says. */
-    Checks.Level refuses(Checks.Level otherwise) {
-        return request.headers()
-                .first(REFUSE)
-                .map(text -> Stream.of(Checks.Level.values())
-                        .filter(level -> level.name().equalsIgnoreCase(text))
-                        .findFirst()
-                        .orElseThrow(() -> ApiError.badRequest(
-                                "The header " + REFUSE + " is '" + text + "'; expected nothing, harmful or all.")))
-                .orElse(otherwise);
+    Strictness refuses(Strictness otherwise) {
+        return Strictness.of(request.headers()::first, otherwise);
     }
 
     SchedulerApi.Options options() {

@@ -16,6 +16,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -144,9 +145,9 @@ final class ReleaseRoutes {
     }
 
     /** Only a dry run can ask for less than the default. */
-    private static Checks.Level level(Call call) {
-        Checks.Level asked = call.refuses(Checks.Level.HARMFUL);
-        return asked == Checks.Level.NOTHING && !call.flag("dryRun", false) ? Checks.Level.HARMFUL : asked;
+    private static Strictness level(Call call) {
+        Strictness asked = call.refuses(Strictness.HARMFUL);
+        return asked == Strictness.NOTHING && !call.flag("dryRun", false) ? Strictness.HARMFUL : asked;
     }
 
     private static ReleaseRequest.Choices choices(Call call) {

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodSpecs;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.marathonapi.UnknownField;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
@@ -112,11 +113,11 @@ final class Warnings {
 
     /** The checks of a request at one of Marathon's routes, which refuse nothing unless it asks for that. */
     Checks checks(Call call) {
-        return checks(call.refuses(Checks.Level.NOTHING), Set.of());
+        return checks(call.refuses(Strictness.NOTHING), Set.of());
     }
 
     /** @param leaving the apps that the caller removes afterwards */
-    Checks checks(Checks.Level level, Set<PathId> leaving) {
+    Checks checks(Strictness level, Set<PathId> leaving) {
         List<Warning> errors = Stream.concat(
                         requests.unknown().stream().map(field -> unknown(field, field.asError())),
                         ofRequest.stream().filter(warning -> warning.code() != WarningCode.UNKNOWN_FIELD))

@@ -3,6 +3,7 @@ package io.slipway.scheduler.operations;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import io.slipway.runtime.codes.Warning;
@@ -22,21 +23,14 @@ import java.util.stream.Stream;
  * @param leaving the apps that the caller removes afterwards, whose hosts, ports and names count as free
  */
 public record Checks(
-        Level level, List<Warning> known, Map<String, String> places, Set<String> expected, Set<PathId> leaving) {
+        Strictness level, List<Warning> known, Map<String, String> places, Set<String> expected, Set<PathId> leaving) {
     /** As Marathon has it. */
-    public static final Checks LENIENT = of(Level.NOTHING);
+    public static final Checks LENIENT = of(Strictness.NOTHING);
 
     private static final int SHOWN_MAX = 20;
 
-    /** What is refused. */
-    public enum Level {
-        NOTHING,
-        HARMFUL,
-        ALL
-    }
-
     /** For a request without a body. */
-    public static Checks of(Level level) {
+    public static Checks of(Strictness level) {
         return new Checks(level, List.of(), Map.of(), Set.of(), Set.of());
     }
 

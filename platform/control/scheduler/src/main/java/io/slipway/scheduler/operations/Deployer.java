@@ -7,6 +7,7 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Strictness;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
@@ -111,7 +112,7 @@ public final class Deployer {
     /** Starts a deployment that leads to {@code target}, or plans it for a dry run. */
     Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
         Checks checks = options.checks();
-        if (checks.level() != Checks.Level.NOTHING) {
+        if (checks.level() != Strictness.NOTHING) {
             List<PathId> relabelled = scope.named().stream()
                     .filter(id -> !target.runSpec(id)
                             .map(RunSpec::labels)
@@ -180,7 +181,7 @@ public final class Deployer {
                         Warning.all(WarningCode.DATA, ofData).stream(),
                         Remarks.on(named, core.root(), index).stream(),
                         named.stream()
-                                .filter(id -> checks.level() != Checks.Level.NOTHING)
+                                .filter(id -> checks.level() != Strictness.NOTHING)
                                 .sorted()
                                 .flatMap(id -> after.runSpec(id).stream())
                                 .flatMap(spec -> Remarks.onSecrets(spec, surroundings.hasSecret())))

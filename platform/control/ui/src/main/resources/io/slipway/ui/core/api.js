@@ -45,6 +45,7 @@ export async function exchange(method, path, { body, raw, headers, signal } = {}
         Accept: 'application/json',
         'X-Requested-With': 'slipway-ui',
         'X-Slipway-Fields': 'all',
+        'X-Slipway-Refuse': 'harmful',
         ...(body === undefined ? {} : { 'Content-Type': 'application/json' }),
         ...headers,
       },

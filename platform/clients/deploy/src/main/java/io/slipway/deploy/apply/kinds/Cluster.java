@@ -20,6 +20,7 @@ import io.slipway.deploy.release.Releaser;
 import io.slipway.deploy.watch.DataGuard;
 import io.slipway.deploy.watch.RequestErrors;
 import io.slipway.deploy.watch.Rollout;
+import io.slipway.runtime.codes.ErrorCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,6 +148,25 @@ public final class Cluster {
     /** Says whether a secret, a team or a package of the folder is still to be applied, which a pull may need. */
     public void awaitImages(boolean pending) {
         awaitsImages = pending;
+    }
+
+    /**
+     * Runs the dry run of a change, of which only the verdict of the policies counts. Its other refusals may be about what
+     * the folder brings, or about a viewer's role; the change itself is checked again.
+     */
+    void checkPolicies(Declared object, Runnable dryRun) {
+        try {
+            releaser.warnings().muted(() -> {
+                dryRun.run();
+                return object;
+            });
+        } catch (ClientException e) {
+            if (e.is(ErrorCode.POLICY_REFUSED) && !awaitsRights) {
+                throw object.wrong(String.valueOf(e.getMessage()));
+            } else if (e.status() / 100 != 4 || e.status() == 401) {
+                throw e;
+            }
+        }
     }
 
     boolean awaitsRights() {

@@ -37,6 +37,15 @@ final class JobKind extends ObjectKind {
     @Override
     Step plan(Declared object) {
         Step step = super.plan(object);
+        if (step.action().changes()) {
+            cluster.checkPolicies(object, () -> client.jobs().check(object.id(), object.json()));
+            after(object).stream()
+                    .filter(id -> !all().containsKey(id) && !cluster.declares(ObjectType.JOB.key(id)))
+                    .findFirst()
+                    .ifPresent(id -> {
+                        throw object.wrong("it depends on the job " + id + ", which does not exist");
+                    });
+        }
         return step.action() == Step.Action.CREATE
                 ? Step.between(object, Json.MISSING, object.json().with("id", Json.MISSING))
                 : step;

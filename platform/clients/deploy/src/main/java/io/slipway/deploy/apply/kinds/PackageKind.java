@@ -138,6 +138,12 @@ final class PackageKind extends ObjectKind {
             return cluster.deploymentOf(apps).isPresent() ? step.with(Step.Action.WAIT) : step;
         }
         Json rendered = rendered(step);
+        Step change = step;
+        cluster.checkPolicies(object, () -> {
+            Json unused = change.action() == Step.Action.CREATE
+                    ? client.packages().planInstall(order(change))
+                    : client.packages().planUpdate(update(change), false);
+        });
         if (step.action() == Step.Action.CREATE) {
             OpenPackage.warning(
                             step.after().get("package").text(""), step.after().get(OPTIONS))
