@@ -95,9 +95,18 @@ public final class Packages {
     }
 
     /** As {@link #planUpdate}, without the checks of the scheduler, which may need what does not exist yet. */
-    public Json planOptions(Update update) {
-        return service("plan", update.toJson().with("optionsOnly", true));
+    public Planned planOptions(Update update) {
+        Json answer = service("plan", update.toJson().with("optionsOnly", true));
+        return new Planned(answer.get("changes").texts(), answer.get("marathonJson"));
     }
+
+    /**
+     * What an update would do.
+     *
+     * @param changes a line for each change of the version and the apps
+     * @param definition the app or group that it would deploy
+     */
+    public record Planned(List<String> changes, Json definition) {}
 
     private static Json flagged(Json body, String name, boolean set) {
         return set ? body.with(name, true) : body;

@@ -86,20 +86,7 @@ public final class ComposeDeployment {
                 .translate(project, new Notes());
         requireFreePorts(planned, patience);
         requireFreeJobPaths(planned);
-        planned.replaced().stream()
-                .filter(any -> !request.removeOrphans)
-                .findFirst()
-                .ifPresent(id -> {
-                    throw DeployException.invalid(id
-                            + " has left the file, but still writes to a mount of a new service;"
-                            + " add --remove-orphans, which stops it first and keeps the data.");
-                });
-        if (request.options.strict()
-                && !request.removeOrphans
-                && !planned.orphans().isEmpty()) {
-            throw DeployException.invalid("--strict allows no apps that have left the file: "
-                    + String.join(", ", planned.orphans()) + "; add --remove-orphans.");
-        }
+        refuseOrphans(planned);
         EarlierVolumes earlier = new EarlierVolumes(caller, client, facts);
         Set<String> coming = patience.retry(() -> earlier.find(planned));
 
@@ -129,6 +116,23 @@ public final class ComposeDeployment {
             secrets.store(path -> caller.note("stored the secret " + path));
         } else if (project.services().values().stream().anyMatch(service -> service.has("build"))) {
             caller.note("A dry run builds nothing, so it does not show which images would change.");
+        }
+    }
+
+    private void refuseOrphans(Translation planned) {
+        planned.replaced().stream()
+                .filter(any -> !request.removeOrphans)
+                .findFirst()
+                .ifPresent(id -> {
+                    throw DeployException.invalid(id
+                            + " has left the file, but still writes to a mount of a new service;"
+                            + " add --remove-orphans, which stops it first and keeps the data.");
+                });
+        if (request.options.strict()
+                && !request.removeOrphans
+                && !planned.orphans().isEmpty()) {
+            throw DeployException.invalid("--strict allows no apps that have left the file: "
+                    + String.join(", ", planned.orphans()) + "; add --remove-orphans.");
         }
     }
 

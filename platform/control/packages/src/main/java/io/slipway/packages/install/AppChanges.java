@@ -86,7 +86,7 @@ public final class AppChanges {
         return app.path("instances").asInt(1);
     }
 
-    /** A line for each change, and for each stop or scaling that stays. They include changes by hand that are undone. */
+    /** A line for each change, also for undoing one by hand, and for each stop or scaling that stays. */
     public List<String> inWords() {
         List<String> lines = new ArrayList<>();
         running.keySet().stream().filter(id -> !after.containsKey(id)).forEach(id -> lines.add(id + " is removed"));

@@ -45,7 +45,7 @@ final class PackageKind extends ObjectKind {
             cluster.reads.by(one -> client.packages().describe(one.name, one.version));
     private final Function<Packages.Installation, Json> renderings = cluster.reads.by(client.packages()::render);
 
-    private final Function<Packages.Update, Json> plans = cluster.reads.by(client.packages()::planOptions);
+    private final Function<Packages.Update, Packages.Planned> plans = cluster.reads.by(client.packages()::planOptions);
     private final Map<String, InstalledApps> started = new HashMap<>();
 
     private record Version(String name, String version) {}
@@ -149,22 +149,24 @@ final class PackageKind extends ObjectKind {
                             step.after().get("package").text(""), step.after().get(OPTIONS))
                     .ifPresent(warning -> cluster.warn(object.placed(warning)));
         }
-        Json plan = step.action() == Step.Action.UPDATE ? planned(step) : Json.MISSING;
+        Packages.Planned plain = new Packages.Planned(List.of(), rendered);
+        Packages.Planned plan =
+                step.action() == Step.Action.UPDATE ? planned(step).orElse(plain) : plain;
         if (dropsOptions(step)) {
-            refuseLostNodes(step, plan.isMissing() ? rendered : plan.get("marathonJson"));
+            refuseLostNodes(step, plan.definition());
         }
-        return step.restarting(apps).noting(plan.get("changes").texts());
+        return step.restarting(apps).noting(plan.changes());
     }
 
-    /** Missing during an upgrade, while the leader cannot plan yet. */
-    private Json planned(Step step) {
+    /** Empty during an upgrade, while the leader cannot plan yet. */
+    private Optional<Packages.Planned> planned(Step step) {
         Packages.Update update = update(step);
         return explained(step.object(), () -> {
             try {
-                return plans.apply(update);
+                return Optional.of(plans.apply(update));
             } catch (ClientException e) {
                 if (e.status() == 403 || e.status() == 404) {
-                    return Json.MISSING;
+                    return Optional.empty();
                 }
                 throw e;
             }
@@ -217,7 +219,7 @@ final class PackageKind extends ObjectKind {
         return explained(object, () -> descriptions.apply(new Version(name, version)));
     }
 
-    private Json explained(Declared object, Supplier<Json> call) {
+    private <T> T explained(Declared object, Supplier<T> call) {
         try {
             return PackageErrors.explained(client, object.json().get("package").text(""), call);
         } catch (DeployException e) {
