@@ -151,7 +151,7 @@ class RefusedChangesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'descripton':'a'          | 'disk':0                            | did you mean 'description'
             'description':'a'         | 'secrets':{'k':{'source':'new/k'}}  | no secret
-            'dependencies':[{'id':'b'}] | 'disk':0                          | does not exist
+            'dependencies':[{'id':'b'}] | 'disk':0                          | no job 'b'
             """)
     void soIsAJob(String field, String ofRun, String error) throws IOException {
         String job = "{'id':'new.job',%s,'run':{'cmd':'run','cpus':0.1,'mem':32,%s}}".formatted(field, ofRun);
@@ -168,6 +168,24 @@ class RefusedChangesTest {
                         e -> assertThat(e.details().toString()).contains(error));
         assertThat(client().jobs().list()).isEmpty();
         assertThat(client().secrets().list("new")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{id: /new/web,\nimage: missing}",
+                "{id: /new/web,\ncontainers: [{name: a, image: missing, resources: {cpus: 1, mem: 32}}]}",
+                "services: {web: {\nimage: missing}}\nname: new"
+            })
+    void soIsAReleaseOfAnImageThatCannotBeResolved(String yaml) throws IOException {
+        Path file = Files.writeString(folder.resolve("image.yaml"), yaml);
+
+        for (String command : List.of("deploy -f ", "deploy --dry-run -f ")) {
+            assertThat(run(2, command + file))
+                    .containsPattern("image.yaml:[12]: ")
+                    .contains("the image missing of /new/web cannot be resolved: manifest unknown");
+        }
+        assertThat(client().groups().find("/new")).isEmpty();
     }
 
     @Test
@@ -231,8 +249,8 @@ class RefusedChangesTest {
                         said,
                         said))
                 .as(said::toString)
-                .isEqualTo(2);
-        assertThat(said.toString()).contains("while another app has it").doesNotContain("/move/old");
+                .isEqualTo(1);
+        assertThat(said.toString()).contains("is taken by /move").doesNotContain("/move/old");
 
         Path first = file(next.formatted("/move/a", "a.test"));
         assertThat(run(0, "deploy --move-hosts --dry-run -f " + first)).contains("would take the hosts from /move/old");

@@ -48,7 +48,7 @@ class UnknownFieldsTest {
         assertThat(Stream.of("dryrun=true", "dry_run", "dryRun=true", "dryrun=false"))
                 .map(query -> send(HttpRequest.json("POST", "/slipway/v1/releases?" + query, "{}"))
                         .status())
-                .containsExactly(400, 400, 200, 200);
+                .containsExactly(400, 400, 200, 400);
     }
 
     @Test

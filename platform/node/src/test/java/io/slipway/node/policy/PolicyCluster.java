@@ -97,7 +97,10 @@ public final class PolicyCluster implements Node {
                 new PagePorts(server, MasterKeys.FIRST_PAGE_PORT),
                 Optional.empty());
         ControlPlane master = ControlPlane.start(process, config, home, failure -> {});
-        HttpHandler exec = request -> CompletableFuture.completedFuture(HttpResponse.json(201, "{\"exitCode\":0}"));
+        HttpHandler exec = request -> CompletableFuture.completedFuture(
+                request.path().endsWith("/images/resolve")
+                        ? resolved(request.text())
+                        : HttpResponse.json(201, "{\"exitCode\":0}"));
         master.open(door, id -> CompletableFuture.completedFuture(Optional.of(exec)));
         network = new NetworkTransport(URI.create(url));
         frameworks = process.loop("frameworks");
@@ -125,6 +128,17 @@ public final class PolicyCluster implements Node {
         } finally {
             System.getProperties().compute(DISTRIBUTION, (name, ours) -> before);
         }
+    }
+
+    /** The agent's engine has every image, except those with "missing" in their names. */
+    private static HttpResponse resolved(String question) {
+        String answer = "{'problem':'%s','digest':'%s','local':true,'aliases':[],'unused':false}";
+        return HttpResponse.json(
+                200,
+                (question.contains("missing")
+                                ? answer.formatted("manifest unknown", "")
+                                : answer.formatted("", "sha256:" + "1".repeat(64)))
+                        .replace('\'', '"'));
     }
 
     boolean logIn(String user) {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns a file into what is sent, or refuses it as invalid: each field is applied or refused, never ignored. What depends
- * on the cluster is checked by the masters.
+ * Turns a file into what is sent, or refuses it as invalid: each field is applied or refused, never ignored. What
+ * depends on the cluster is checked by the masters.
  */
 public final class SubmissionCheck {
     private SubmissionCheck() {}

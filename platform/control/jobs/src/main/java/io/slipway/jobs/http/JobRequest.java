@@ -81,8 +81,8 @@ final class JobRequest {
     }
 
     /**
-     * Returns normally unless the request asks to be refused for the mistakes that it has. Those of a job that keeps its
-     * definition do not hold up a change of its schedules.
+     * Returns normally unless the request asks to be refused for the mistakes that it has. Those of a job that keeps
+     * its definition do not hold up a change of its schedules.
      */
     void refuseMistakes(@Nullable Job before, JobJson.Read read, Predicate<String> hasSecret) {
         if (strictness == Strictness.NOTHING

@@ -1,6 +1,7 @@
 package io.slipway.overview.capacity;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
  * @param borrows whether they run on lent resources
  * @param reasons why the others cannot start
  */
+@JsonPropertyOrder({"id", "instances", "placed", "hosts", "preempts", "borrows", "reasons", "summary", "fits"})
 record Fit(
         String id,
         int instances,

@@ -84,8 +84,9 @@ public record Checks(
     }
 
     /**
-     * Whether the cluster has accepted this definition before. Its mistakes then hold up no scaling and no rollback. But
-     * the image or the host of a release must be right, and the secrets and names of an earlier version must be there.
+     * Whether the cluster has accepted this definition before. Its mistakes then hold up no scaling and no rollback.
+     * But the image or the host of a release must be right, and the secrets and names of an earlier version must be
+     * there.
      */
     private static boolean isOld(Warning warning, SchedulerCore core, Group after) {
         PathId id = PathId.absolute(warning.app());

@@ -151,8 +151,8 @@ public final class Cluster {
     }
 
     /**
-     * Runs the dry run of a change, of which only the verdict of the policies counts. Its other refusals may be about what
-     * the folder brings, or about a viewer's role; the change itself is checked again.
+     * Runs the dry run of a change, of which only the verdict of the policies counts. Its other refusals may be about
+     * what the folder brings, or about a viewer's role; the change itself is checked again.
      */
     void checkPolicies(Declared object, Runnable dryRun) {
         try {
@@ -236,8 +236,8 @@ public final class Cluster {
     }
 
     /**
-     * What these apps name and the masters cannot find yet: the folder's own secrets, and all images while a registry or
-     * a login for one may still be missing.
+     * What these apps name and the masters cannot find yet: the folder's own secrets, and all images while a registry
+     * or a login for one may still be missing.
      */
     List<String> provided(List<Json> apps) {
         return apps.stream()

@@ -43,7 +43,7 @@ final class JobKind extends ObjectKind {
                     .filter(id -> !all().containsKey(id) && !cluster.declares(ObjectType.JOB.key(id)))
                     .findFirst()
                     .ifPresent(id -> {
-                        throw object.wrong("it depends on the job " + id + ", which does not exist");
+                        throw object.wrong("there is no job '" + id + "'; add it to the folder, or create it first");
                     });
         }
         return step.action() == Step.Action.CREATE

@@ -140,7 +140,7 @@ final class PackageKind extends ObjectKind {
         Json rendered = rendered(step);
         Step change = step;
         cluster.checkPolicies(object, () -> {
-            Json unused = change.action() == Step.Action.CREATE
+            Object unused = change.action() == Step.Action.CREATE
                     ? client.packages().planInstall(order(change))
                     : client.packages().planUpdate(update(change), false);
         });
