@@ -1,7 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
-import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.text.WrittenId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ final class Paths {
 
     /** As {@link #below}, but it refuses an id with an empty part, which would name another app or group. */
     static String ofId(String collection, String id) {
-        PathId.emptyPart(id).ifPresent(why -> {
+        WrittenId.emptyPart(id).ifPresent(why -> {
             throw ClientException.refused(400, "the id " + why, Json.MISSING);
         });
         return below(collection, id);

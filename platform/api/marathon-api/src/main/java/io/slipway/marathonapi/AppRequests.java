@@ -11,6 +11,7 @@ import io.slipway.runtime.codes.WarningCode;
 import io.slipway.runtime.text.JsonLayout;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
+import io.slipway.runtime.text.WrittenId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -399,7 +400,7 @@ public final class AppRequests {
         places.put(id.toString(), list + path);
         JsonNode written = json.path("id");
         if (written.isTextual() && !written.asText().isEmpty()) {
-            PathId.emptyPart(written.asText())
+            WrittenId.emptyPart(written.asText())
                     .ifPresent(why -> remarks.add(Warning.ineffective("", list + path + "/id", why)));
         }
     }

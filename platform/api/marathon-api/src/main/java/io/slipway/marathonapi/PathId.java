@@ -2,7 +2,6 @@ package io.slipway.marathonapi;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +37,6 @@ public record PathId(List<String> segments, boolean absolute) implements Compara
             }
         }
         return new PathId(segments, text.startsWith("/"));
-    }
-
-    /** The error for a written id with an empty part, which {@link #parse} would read as another id. */
-    public static Optional<String> emptyPart(String written) {
-        return Optional.of(written)
-                .filter(id -> !id.equals("/") && (id.isEmpty() || id.endsWith("/") || id.contains("//")))
-                .map(id -> "'" + id + "' has an empty part; is a variable empty?");
     }
 
     /** Reads a path; a relative one starts at the root. */

@@ -1,8 +1,8 @@
 package io.slipway.definitions.translation;
 
 import io.slipway.client.json.Json;
-import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.catalogue.Labels;
+import io.slipway.runtime.text.WrittenId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +44,10 @@ public record TranslatedDefinition(
     private static void emptyParts(Json json, FieldPath path, List<Fault> faults) {
         json.get("id")
                 .text()
-                .flatMap(PathId::emptyPart)
+                .flatMap(WrittenId::emptyPart)
                 .ifPresent(why -> faults.add(new Fault(path.below("id"), Fault.Type.INEFFECTIVE, why)));
         json.get("dependencies").texts().stream()
-                .flatMap(id -> PathId.emptyPart(id).stream())
+                .flatMap(id -> WrittenId.emptyPart(id).stream())
                 .forEach(why -> faults.add(new Fault(path.below("dependencies"), Fault.Type.INEFFECTIVE, why)));
         for (String list : List.of("apps", "pods", "groups")) {
             List<Json> members = json.get(list).items();

@@ -162,7 +162,8 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
     work.run(async () => {
       if (syntax) throw new Error('Nothing was sent: the JSON is not valid.');
       try {
-        await withReading(file, reading => save(reading, { base: state.base, version: state.version, choices: state.choices, force: locked }));
+        await withReading(file, reading =>
+          save(reading, { base: state.base, version: state.version, choices: state.choices, force: locked }));
         drafts.write(name, null);
       } catch (refusal) {
         if (refusal.status !== 412 || !current) throw refusal;

@@ -2,8 +2,8 @@ package io.slipway.deploy.apply.source;
 
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
-import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.text.Format;
+import io.slipway.runtime.text.WrittenId;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -166,7 +166,7 @@ public final class FolderReader {
     /** Otherwise the objects of one value would be orphans for the next, and be pruned. */
     private void checkIdentity(OneFile head, List<OneFile> files) {
         String path = head.head.get("path").text("/");
-        if (PathId.emptyPart(path).isPresent()) {
+        if (WrittenId.emptyPart(path).isPresent()) {
             errors.add(head.path + ": the path '" + path + "' has an empty part; is a variable empty?");
         }
         for (OneFile file : files) {

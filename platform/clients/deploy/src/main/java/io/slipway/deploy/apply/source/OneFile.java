@@ -13,11 +13,11 @@ import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.Kind;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.deploy.release.Releaser;
-import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
+import io.slipway.runtime.text.WrittenId;
 import io.slipway.yaml.Yaml;
 import io.slipway.yaml.YamlJson;
 import io.slipway.yaml.YamlReader;
@@ -299,7 +299,7 @@ final class OneFile {
 
     /** An empty variable at the end of an id must not turn it into that of its group. */
     private void add(Declared one, String writtenId) {
-        PathId.emptyPart(writtenId).ifPresent(why -> errors.add(one.placed(why)));
+        WrittenId.emptyPart(writtenId).ifPresent(why -> errors.add(one.placed(why)));
         objects.add(one);
     }
 }
