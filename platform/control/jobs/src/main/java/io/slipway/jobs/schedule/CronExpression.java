@@ -106,11 +106,12 @@ public final class CronExpression {
     }
 
     private static String inWords(List<String> fields) {
+        List<CronField> kinds = List.of(CronField.values());
         return IntStream.range(0, fields.size())
                 .filter(i -> i < 2 || !fields.get(i).matches("[*?]"))
                 .mapToObj(i -> fields.get(i).matches("[*?]")
-                        ? "every " + CronField.values()[i].title()
-                        : CronField.values()[i].title() + " " + fields.get(i))
+                        ? "every " + kinds.get(i).title()
+                        : kinds.get(i).title() + " " + fields.get(i))
                 .collect(Collectors.joining(", "));
     }
 

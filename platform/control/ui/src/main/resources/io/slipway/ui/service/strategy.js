@@ -5,7 +5,8 @@ import { Card } from '../parts/basics.js';
 
 const KINDS = {
   '': ['From the definition', 'Its field "release" decides. Without one, it is a rolling release.'],
-  rolling: ['Rolling release', 'Instances are replaced. If the new version fails, the old one returns, unless the service writes to a volume.'],
+  rolling: ['Rolling release',
+    'Instances are replaced. If the new version fails, the old one returns, unless the service writes to a volume.'],
   canary: ['Canary', 'A few new instances get a share of the requests first.'],
   'blue-green': ['Blue-green', 'All new instances start beside the old ones, and then get all requests.'],
 };
