@@ -114,12 +114,12 @@ public final class Deployer {
 
     /** Compares a folder with the cluster, and changes nothing. */
     public FolderPlan plan(Path folder, DeployOptions options) {
-        return new FolderRun(releaser(options, true), options.forFolder()).run(folder);
+        return new FolderRun(releaser(options, true, Refusal.HARMFUL), options.forFolder()).run(folder);
     }
 
     /** Makes the cluster match a folder, and returns the plan for that. After a failure, call it again. */
     public FolderPlan apply(Path folder, DeployOptions options) {
-        return new FolderRun(releaser(options, false), options.forFolder()).run(folder);
+        return new FolderRun(releaser(options, false, Refusal.HARMFUL), options.forFolder()).run(folder);
     }
 
     /**

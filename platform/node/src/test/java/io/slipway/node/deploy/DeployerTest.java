@@ -225,7 +225,7 @@ class DeployerTest {
         assertThat(local.get("needs").texts()).containsExactly(secret.toString());
         assertThat(local.toString()).doesNotContain("of the master");
         assertThat(findings(read("\uFEFFid: /a\r\ncmd: sleep 9\r\nmem: lots\r\nnote: x\r\n", "files", "{}")))
-                .containsExactly("3 error wrong-type /mem", "4 warning unknown-field /note");
+                .containsExactly("3 error wrong-type /mem", "4 error unknown-field /note");
         assertThat(findings(read("id: /a\ncmd: sleep 9\nmemory: 64Mi\n", "running", "[{'id':'/a','mem':64}]")))
                 .containsExactly("3 error unknown-field /memory");
         assertThat(findings(read(

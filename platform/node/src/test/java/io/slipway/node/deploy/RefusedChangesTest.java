@@ -273,6 +273,26 @@ class RefusedChangesTest {
         run(0, "deploy --remove-orphans -f " + second);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "checks | {'id':'/checks/web','cmd':'run $PORT0','instances':0}                  | no healthChecks",
+                "edge   | {'id':'/edge/web','cmd':'run','instances':0,'hosts':'a.test','health':'/'} | no edge routes"
+            })
+    void aStrictFolderWithAWarningChangesNothing(String name, String app, String warning) throws IOException {
+        Path folder = file(app).getParent();
+        Files.writeString(
+                folder.resolve("folder.yaml"),
+                "{folder: {name: %1$s, path: /%1$s}, secrets: {%1$s/key: {generate: true}}}".formatted(name));
+
+        assertThat(run(2, "apply --strict --dry-run " + folder)).contains(warning);
+        assertThat(run(2, "apply --strict " + folder)).contains("nothing was changed", warning);
+        assertThat(client().secrets().find(name + "/key")).isEmpty();
+        run(0, "apply " + folder);
+    }
+
     @Test
     void aFolderMayNameWhatItBrings() throws IOException {
         Path web = file("{'id':'/whole/web','cmd':'run','instances':0,'dependencies':['/whole/data'],"
@@ -283,7 +303,7 @@ class RefusedChangesTest {
                 "{folder: {name: whole, path: /whole}, secrets: {whole/key: {generate: true}}}");
 
         assertThat(run(6, "apply --dry-run " + web.getParent())).doesNotContain("warning");
-        run(0, "apply " + web.getParent());
+        run(0, "apply --strict " + web.getParent());
         assertThat(client().apps().get("/whole/web").json().get("dependencies"))
                 .isEqualTo(Json.texts(List.of("/whole/data")));
     }

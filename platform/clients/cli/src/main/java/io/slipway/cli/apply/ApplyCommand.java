@@ -68,6 +68,9 @@ public final class ApplyCommand extends ApiCommand {
     @Option(names = "--take-over", description = "Take objects that belong to another folder.")
     private boolean takeOver;
 
+    @Option(names = "--strict", description = "Count warnings as errors, and change nothing if there is one.")
+    private boolean strict;
+
     @Option(names = "--show-env", description = "Also show values that may be passwords, such as those of env.")
     private boolean showsEnv;
 
@@ -95,6 +98,7 @@ public final class ApplyCommand extends ApiCommand {
                 .confirmation(question -> consent.require(context(), () -> question, "nothing was changed"))
                 .preview(preview)
                 .takeOver(takeOver)
+                .strict(strict)
                 .showEnv(showsEnv)
                 .savePlan(saved)
                 .reviewedPlan(reviewed);

@@ -60,6 +60,10 @@ public record FolderRun(Releaser releaser, Choices chosen) {
         Records records = records(cluster, source);
         Plan plan = new Planner(releaser.client(), cluster, kinds, records).plan(chosen.rights);
         check(records, plan);
+        releaser.terms()
+                .refuseIfStrict(Stream.concat(releaser.warnings().shown().stream(), cluster.warnings().stream())
+                        .distinct()
+                        .toList());
         releaser.caller().report(shown(plan, records, List.of()));
         review(plan);
         try {

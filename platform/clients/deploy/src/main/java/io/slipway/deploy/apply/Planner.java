@@ -1,5 +1,6 @@
 package io.slipway.deploy.apply;
 
+import io.slipway.deploy.release.ReleaseTerms;
 import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -57,6 +58,10 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
             errors.add("the folder has no objects, so --prune would remove all; remove the last ones by hand");
         }
         FolderReader.refuse(errors);
+        if (cluster.isStrict()) {
+            ReleaseTerms.warningsOf(workloads(steps.stream().filter(step -> step.action().changes())))
+                    .forEach(cluster::warn);
+        }
         Map<String, Step> open = new LinkedHashMap<>();
         steps.stream()
                 .filter(Step::isOpen)

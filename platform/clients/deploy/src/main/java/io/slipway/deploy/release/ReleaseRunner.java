@@ -88,7 +88,7 @@ final class ReleaseRunner {
                     .forEach(ReleaseRunner::requireOverlap);
         }
         this.desired = counted.withLabels(request.buildInfo.labels());
-        releaser.terms().warn(ofDefinitions().toList(), text -> {}); // they are shown with the changes
+        releaser.terms().warn(ReleaseTerms.warningsOf(desired.apps()).toList(), text -> {}); // they are shown with the changes
     }
 
     /** The services of a Compose project that get new tasks because their definitions have changed. */
@@ -219,18 +219,12 @@ final class ReleaseRunner {
                 .flatMap(app -> OutdatedSecrets.warnings(client, app).stream()
                         .map(text -> app.get("id").text("") + ": " + text));
         return Stream.of(
-                        ofDefinitions(),
+                        ReleaseTerms.warningsOf(desired.apps()),
                         ofSecrets,
                         diff.plan().warnings().stream().map(EscapedText::line))
                 .flatMap(texts -> texts)
                 .map(text -> "warning: " + text)
                 .toList();
-    }
-
-    private Stream<String> ofDefinitions() {
-        return desired.apps().stream()
-                .flatMap(app -> DefinitionWarnings.on(app, request.policy.minRunning()).stream()
-                        .map(text -> app.get("id").text("") + ": " + text));
     }
 
     private String interrupted(ClusterRelease release) {

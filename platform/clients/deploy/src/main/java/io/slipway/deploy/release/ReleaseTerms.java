@@ -1,5 +1,6 @@
 package io.slipway.deploy.release;
 
+import io.slipway.definitions.file.DefinitionWarnings;
 import io.slipway.client.App;
 import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
@@ -130,11 +131,25 @@ public final class ReleaseTerms {
 
     /** Passes on warnings that are known before a change, or refuses it if they count as errors. */
     void warn(List<String> warnings, Consumer<String> listener) {
+        if (!ofFolder) { // a folder is judged as a whole, before its first change
+            refuseIfStrict(warnings);
+        }
+        warnings.forEach(listener);
+    }
+
+    /** Returns normally unless there are warnings that count as errors. */
+    public void refuseIfStrict(List<String> warnings) {
         if (chosen.strict && !warnings.isEmpty()) {
             throw DeployException.invalid(
                     "--strict allows no warnings, so nothing was changed:\n  " + String.join("\n  ", warnings));
         }
-        warnings.forEach(listener);
+    }
+
+    /** The warnings about these definitions that the cluster does not give. */
+    public static Stream<String> warningsOf(List<Json> apps) {
+        return apps.stream()
+                .flatMap(app -> DefinitionWarnings.on(app, SETTLE_TIME).stream()
+                        .map(text -> app.get("id").text("") + ": " + text));
     }
 
     /** For apps that are all new. A folder removes them if they fail, since they would hold up its next run. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterWarnings implements Consumer<String> {
     private final Caller caller;
     private final Set<String> seen = new HashSet<>();
+    private final List<String> shown = new ArrayList<>();
     private Predicate<CodedWarning> needless = warning -> false;
     private @Nullable List<String> held;
 
@@ -57,7 +58,13 @@ public final class ClusterWarnings implements Consumer<String> {
         if (held != null) {
             held.add(warning);
         } else if (seen.add(warning)) {
+            shown.add(warning);
             caller.warn(warning + (warning.endsWith("?") ? "" : "."));
         }
+    }
+
+    /** Those that were passed on. */
+    public synchronized List<String> shown() {
+        return List.copyOf(shown);
     }
 }

@@ -319,6 +319,11 @@ public final class Cluster {
         return releaser.terms().dryRun();
     }
 
+    /** Whether warnings count as errors. */
+    public boolean isStrict() {
+        return releaser.terms().chosen().strict();
+    }
+
     DataGuard guard() {
         return new DataGuard(client, caller.clock().now(), caller::note);
     }

@@ -1,5 +1,7 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.deploy.Event;
+import io.slipway.deploy.Caller;
 import io.slipway.client.App;
 import io.slipway.client.ReleasePlan;
 import io.slipway.client.ReleasePolicy;
@@ -83,10 +85,14 @@ final class ComposeKind extends ObjectKind {
                 dryRun);
     }
 
-    /** Its notes are left to the deployment. */
+    /** Its notes are left to the deployment, unless they count as errors. */
     private ComposeDeployment translate(Declared object) {
-        return new ComposeDeployment(
-                cluster.caller.reporting(event -> {}), client, request(object, true), cluster.releaser::patiently);
+        Caller quiet = cluster.caller.reporting(event -> {
+            if (cluster.isStrict() && event instanceof Event.Warning) {
+                cluster.warn(event.text());
+            }
+        });
+        return new ComposeDeployment(quiet, client, request(object, true), cluster.releaser::patiently);
     }
 
     @Override

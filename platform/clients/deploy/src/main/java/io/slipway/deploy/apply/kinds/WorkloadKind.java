@@ -140,7 +140,7 @@ final class WorkloadKind extends ObjectKind {
             plan.codedWarnings().stream()
                     .filter(one -> plan.warnings().contains(one.message())
                             && !cluster.source.resolves(one)) // the client reports the others
-                    .filter(one -> cluster.isDryRun()) // else the release itself prints them
+                    .filter(one -> cluster.isDryRun() || cluster.isStrict()) // else the release itself prints them
                     .forEach(one -> cluster.warn(one.message()));
             return true;
         } catch (ClientException e) {
