@@ -20,3 +20,7 @@
   examples: "job add m .*--cron '0 3 13 "
   facts: ['^[-+] ']
   changelog: A schedule with two usual readings is refused
+- cli: [new]
+  examples: 'app add unknown-parameter\.json'
+  facts: ['^[-+] ']
+  changelog: A definition that would not do what it says is refused

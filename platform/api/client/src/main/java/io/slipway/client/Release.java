@@ -67,6 +67,13 @@ public record Release(Json json) {
                         !version.equals(ofApp(app).get("versionBefore").text("")));
     }
 
+    /** Whether both versions of an app serve with the instances that they should have; empty unless it runs two. */
+    public Optional<Boolean> isSettled(String app) {
+        return Optional.of(ofApp(app).get("settled"))
+                .filter(settled -> !settled.isMissing())
+                .map(settled -> settled.flag(false));
+    }
+
     private Json ofApp(String id) {
         return json.get("apps").items().stream()
                 .filter(app -> app.get("id").text("").equals(id))

@@ -28,9 +28,14 @@ public final class Releases {
 
     /** What {@link #begin} would change. Its JSON also has the steps of a {@link Deployment}. Nothing is changed. */
     public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
+        return preview(definitions, policy, true, retry);
+    }
+
+    /** @param force whether another release of the apps is no obstacle */
+    public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
         return new ReleasePlan(api.change(
                 "POST",
-                RELEASES + "?dryRun=true&force=true" + policy.parameters(),
+                RELEASES + "?dryRun=true&force=" + force + policy.parameters(),
                 policy.json().with("apps", Json.array(definitions)),
                 retry));
     }

@@ -12,6 +12,7 @@ import io.slipway.deploy.release.FileRelease;
 import io.slipway.deploy.release.ReleaseTerms;
 import io.slipway.deploy.release.Releaser;
 import io.slipway.deploy.release.Rollback;
+import io.slipway.deploy.watch.Assumptions;
 import io.slipway.deploy.watch.ClusterWarnings;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.HttpTransport;
@@ -98,7 +99,7 @@ public final class Deployer {
 
     /** What a definition that was read already would change. */
     public ReleasePreview compare(Definition definition) {
-        DeployOptions none = new DeployOptions();
+        DeployOptions none = new DeployOptions().force(true); // a running release is no obstacle to a comparison
         return (ReleasePreview)
                 new FileRelease(releaser(none, true, Refusal.NOTHING), none.forFiles()).compare(definition);
     }
@@ -140,9 +141,11 @@ public final class Deployer {
 
     private Releaser releaser(DeployOptions options, boolean dryRun, Refusal refusal) {
         ClusterWarnings warnings = new ClusterWarnings(caller);
+        Assumptions assumptions = new Assumptions(transport);
         SlipwayClient client = new SlipwayClient(
-                        transport, SlipwayClient.DEFAULT_TIMEOUT, warnings, caller.pause()::pause)
+                        assumptions, SlipwayClient.DEFAULT_TIMEOUT, warnings, caller.pause()::pause)
                 .refusing(refusal);
-        return new Releaser(caller, client, url, new ReleaseTerms(options.forRelease(), dryRun, patient), warnings);
+        return new Releaser(
+                caller, client, url, new ReleaseTerms(options.forRelease(), dryRun, patient), warnings, assumptions);
     }
 }

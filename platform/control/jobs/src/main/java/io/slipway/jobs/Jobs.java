@@ -5,6 +5,7 @@ import io.slipway.jobs.decision.Operations;
 import io.slipway.jobs.decision.RestoredRuns;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskId;
@@ -12,6 +13,7 @@ import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.codes.WaitReason;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
 import java.time.Instant;
@@ -31,6 +33,8 @@ public final class Jobs implements AutoCloseable {
 
     private final Engine engine;
     private volatile Predicate<String> hasSecret = path -> true;
+    private volatile Function<RunSpec, CompletableFuture<List<Warning>>> images =
+            job -> CompletableFuture.completedFuture(List.of());
 
     private Jobs(Engine engine) {
         this.engine = engine;
@@ -99,6 +103,15 @@ public final class Jobs implements AutoCloseable {
 
     public boolean hasSecret(String path) {
         return hasSecret.test(path);
+    }
+
+    /** How it finds the images of a definition that cannot be resolved. */
+    public void findImagesWith(Function<RunSpec, CompletableFuture<List<Warning>>> check) {
+        images = check;
+    }
+
+    public CompletableFuture<List<Warning>> checkImages(RunSpec job) {
+        return images.apply(job);
     }
 
     /** The component's health. */

@@ -107,7 +107,9 @@ public final class Packages implements AutoCloseable {
                 repositories,
                 services,
                 new Connections(
-                        marathon, new Logins(access.secrets, access.bcrypt, context.ids(), worker), access.isTeam),
+                        marathon,
+                        new Logins(access.secrets, access.hasSecret, access.bcrypt, context.ids(), worker),
+                        access.isTeam),
                 new Removal(services, clean, mesos, config.scheduler()),
                 new Managers(services, marathon, config.remoteTimeout()),
                 new CosmosHandler.Reading(worker, readers, config.remoteTimeout(), config.corePlugin(), loop.clock()),
@@ -123,8 +125,13 @@ public final class Packages implements AutoCloseable {
      * @param secrets the API of the secret store, called on behalf of users
      * @param bcrypt hashes a password
      * @param isTeam whether a top-level name is that of a team
+     * @param hasSecret whether the secret with a path exists
      */
-    public record Access(HttpTransport secrets, UnaryOperator<String> bcrypt, Predicate<String> isTeam) {}
+    public record Access(
+            HttpTransport secrets,
+            UnaryOperator<String> bcrypt,
+            Predicate<String> isTeam,
+            Predicate<String> hasSecret) {}
 
     private static void onLeadershipChange(CleanRemoval clean, boolean leads) {
         if (leads) {

@@ -114,7 +114,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     }
 
     Surroundings surroundings() {
-        return new Surroundings(proxies().edges(), connectors().hasSecret);
+        return new Surroundings(proxies().edges(), connectors().hasSecret, null);
     }
 
     /** The agents; never completes if the master does not lead. Any thread. */

@@ -13,12 +13,14 @@ import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.placement.VolumeGuests;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
@@ -36,6 +38,7 @@ import io.slipway.scheduler.operations.AppOperations;
 import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.Deployer;
 import io.slipway.scheduler.operations.GroupOperations;
+import io.slipway.scheduler.operations.NewImages;
 import io.slipway.scheduler.operations.Outlook;
 import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.operations.SchedulerApi;
@@ -244,6 +247,13 @@ public final class Scheduler implements AutoCloseable {
         engine.connectors().tags = resolver;
     }
 
+    /** Warns of the images of a job that cannot be resolved. The caller has checked the use of its secrets. */
+    public CompletableFuture<List<Warning>> checkImages(RunSpec job) {
+        return new ImageLookups(engine)
+                .around(surroundings -> engine.submit(builder -> Decision.reply(
+                        new NewImages(builder.core(), surroundings.get()).warnings(List.of(job), () -> {}))));
+    }
+
     /** How releases find out whether tasks without health checks accept connections. */
     public void probePortsWith(PortProber prober) {
         engine.connectors().ports = prober;
@@ -304,10 +314,11 @@ public final class Scheduler implements AutoCloseable {
         /** Repeated requests with the same idempotency key get the first answer again. */
         private CompletableFuture<Deployment> changeOnce(
                 Options options, Function<Deployer, Decision<Entry, Effect, Deployment>> change) {
-            return engine.submit(builder -> {
-                Deployer deployer = new Deployer(builder, ids, engine.surroundings());
-                return deployer.answered(options).orElseGet(() -> change.apply(deployer));
-            });
+            return new ImageLookups(engine)
+                    .around(surroundings -> engine.submit(builder -> {
+                        Deployer deployer = new Deployer(builder, ids, surroundings.get());
+                        return deployer.answered(options).orElseGet(() -> change.apply(deployer));
+                    }));
         }
 
         @Override

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.slipway.endpoints.Answers;
 import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
+import io.slipway.endpoints.RouteAnswers;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
@@ -88,6 +90,23 @@ class ReleaseHostsTest {
         routes = true;
         assertThat(releases.end().state()).isEqualTo(State.LIVE);
         assertThat(urls("/web")).containsExactly("http://shop.test:8080/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,LIVE", "1,FAILED"})
+    void aNewAppIsNotLiveBeforeEdgeHasReportedItsFirstAnswers(int failed, State end) {
+        startEdge();
+        releases.start("", WEB.replace("'cmd'", "'healthChecks':[{'protocol':'MESOS_TCP'}],'cmd'"));
+        cluster.until(() -> cluster.snapshot().deployments().isEmpty(), Duration.ofMinutes(1));
+        cluster.advance(Duration.ofMillis(1500));
+        var answers = new RouteAnswers.Report("/web", "shop.test", new Answers(1 - failed, 0, failed), 0);
+        cluster.time
+                .newLoop("clients")
+                .every(
+                        Duration.ofMillis(500),
+                        () -> cluster.scheduler().proxies().routes().add(List.of(answers)));
+
+        assertThat(releases.end().state()).isEqualTo(end);
     }
 
     @Test

@@ -237,6 +237,7 @@ public final class Components {
         Predicate<String> hasSecret = path -> secrets.find(path).isPresent();
         scheduler.findSecretsWith(hasSecret);
         context.shared().jobs().findSecretsWith(hasSecret);
+        context.shared().jobs().findImagesWith(scheduler::checkImages);
         scheduler.shareVolumesWith(context.shared().jobs().volumes());
         scheduler.resolveTagsWith(
                 new AgentTags(context.agents(), context.shared().logins()::find));
@@ -299,7 +300,8 @@ public final class Components {
                 new Packages.Access(
                         shared.onBehalf(shared.secrets().api(new SecretUsers(shared.scheduler(), shared.jobs())), ""),
                         new Passwords()::hash,
-                        name -> shared.teams().view().teams().get(name) != null));
+                        name -> shared.teams().view().teams().get(name) != null,
+                        path -> shared.secrets().find(path).isPresent()));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);

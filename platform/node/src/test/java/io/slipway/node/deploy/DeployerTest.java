@@ -254,15 +254,15 @@ class DeployerTest {
                         release("If-None-Match", "*"),
                         release("If-Match", "\"1999\""),
                         release("If-Match", "\"" + version + "\"")))
-                .containsExactly(412, 412, 201);
+                .containsExactly("412 exists", "412 changed", "201 ");
     }
 
-    private static int release(String header, String value) {
+    private static String release(String header, String value) {
         HttpRequest request = HttpRequest.json(
                 "POST", "/slipway/v1/releases", "{\"apps\":[{\"id\":\"/once\",\"cmd\":\"other\",\"instances\":0}]}");
-        return cluster.as(ADMIN)
+        var answer = cluster.as(ADMIN)
                 .send(request.withHeaders(request.headers().with(header, value)))
-                .join()
-                .status();
+                .join();
+        return answer.status() + " " + Json.parse(answer.text()).get("code").text("");
     }
 }

@@ -166,8 +166,40 @@ class PackageChangesTest {
     }
 
     @Test
+    void aFolderWithAPackageThatLacksASecretChangesNothing() throws IOException {
+        write(id.substring(1) + "/folder.yaml", """
+                folder: {name: p, path: %1$s}
+                secrets: {%2$s/first: {generate: true}}
+                packages: {%1$s: {package: edge, options: {service: {account-token: %2$s/nope}}}}
+                """.formatted(id, id.substring(1)));
+
+        assertThat(run(2, "apply " + folder + id)).contains("there is no secret");
+        assertThat(client.secrets().list(id.substring(1))).isEmpty();
+    }
+
+    @Test
+    void besideAHeldReleaseAWaitEndsWithItsOwnChangeAndADryRunIsRefused() throws IOException {
+        String app = "{id: %s/web, cmd: %s, instances: 2}";
+        String deploy = "deploy -f " + folder + id + ".yaml";
+        write(id.substring(1) + ".yaml", app.formatted(id, "one"));
+        run(0, deploy);
+        write(id.substring(1) + ".yaml", app.formatted(id, "two"));
+        run(5, deploy + " --strategy canary --steps 50:manual --until-hold");
+
+        run(0, "app scale @/web 4 --wait");
+        assertThat(client.apps().get(id + "/web").tasks()).hasSize(6);
+        run(0, "app stop @/web --wait");
+        assertThat(client.apps().get(id + "/web").running()).isZero();
+
+        write(id.substring(1) + ".yaml", app.formatted(id, "three"));
+        assertThat(run(1, deploy + " --dry-run")).contains("runs two versions");
+        run(0, deploy + " --dry-run --force");
+    }
+
+    @Test
     void anUpdateKeepsAnAutoscaling() {
         run(0, "package install pair --app-id @ --wait");
+        run(0, "app scale @/web 2 --wait"); // else the autoscaler would, at a time of its own
         run(0, "app update @/web autoscale={\"min\":2,\"max\":3,\"cpu\":50} --wait");
 
         assertThat(run(0, "package update pair --app-id @ --set web.word=b --wait"))
@@ -187,6 +219,7 @@ class PackageChangesTest {
         package update pair --app-id @ --set web.cpus=-1     | cpus
         package update pair --app-id @ --set web.word=B      | expected only lower-case letters and digits
         package install timeseries --set retention.rules=1y  | expected rules such as
+        package install edge --set service.account-token=edge/nope | no secret
         package install timeseries --set query.heap=4096     | at most 'mem'
         """)
     void aDryRunRefusesWhatTheChangeRefuses(String line, String said) {

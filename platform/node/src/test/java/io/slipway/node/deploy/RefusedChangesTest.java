@@ -79,6 +79,8 @@ class RefusedChangesTest {
                         mistake("'secrets':{'key':{'source':'new/key'}}", "no secret"),
                         mistake(HOST, "does not get shop.test while /live/web has it"),
                         mistake(HOST.replace("external", "externl").replace("shop", "new"), "correct the group"),
+                        mistake(HOST.replace("shop.test", ".shop.test"), "expected names such as"),
+                        mistake(HOST.replace("shop.test", "shop.test."), "expected names such as"),
                         mistake(NAME, "still belongs to /live/named"),
                         new Mistake("/new/web", "'labels':{}", "," + VIP, "is also used by /live/db"),
                         new Mistake("/new//web", "'labels':{}", "", "has an empty part"))
@@ -188,6 +190,77 @@ class RefusedChangesTest {
         assertThat(client().groups().find("/new")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            app add    | {id: /new/web, image: missing}
+            pod add    | {id: /new/web, containers: [{name: a, image: missing, resources: {cpus: 1, mem: 32}}]}
+            group add  | {id: /new, apps: [{id: web, image: missing}]}
+            job add    | {id: new.web, run: {cpus: 1, mem: 32, docker: {image: missing}}}
+            apply      | {id: new.web, run: {cpus: 1, mem: 32, docker: {image: missing}}}
+            app update /live/db -f | {container: {docker: {image: missing}}}
+            """)
+    void soIsThatImageWithoutARelease(String command, String yaml) throws IOException {
+        Path file = Files.writeString(Files.createTempDirectory(folder, "files").resolve("web.yaml"), yaml);
+        Files.writeString(file.resolveSibling("folder.yaml"), "{folder: {name: new, path: /new}}");
+
+        assertThat(run(REFUSED, command + " " + (command.equals("apply") ? file.getParent() : file)))
+                .contains("web.yaml:1", "cannot be resolved: manifest unknown");
+        assertThat(client().groups().find("/new")).isEmpty();
+        assertThat(client().jobs().list()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            deploy -f              | {id: /new/web, cmd: run, hosts: [""]}                      | is a variable empty
+            deploy -f              | {id: /new/web, cmd: run, hosts: [a.test, " "]}             | is a variable empty
+            deploy -f              | {id: /new/web, cmd: run, hosts: shop.test, instances: 0}   | while /live/web has it
+            app add                | {id: /new/web, cmd: run, hosts: shop.test, instances: 0}   | while /live/web has it
+            app update /live/db -f | {id: /live/copy, mem: 48}                                  | would change /live/db
+            group update /live -f  | {id: /new, apps: []}                                       | would change /live
+            """)
+    void aFileThatWouldHitSomethingElseIsRefused(String command, String yaml, String error) throws IOException {
+        Path file = Files.writeString(folder.resolve("other.yaml"), yaml);
+        String before = client().groups().find("/").orElseThrow().get("version").text("");
+
+        assertThat(run(REFUSED, command + " " + file)).contains("other.yaml:1", error);
+        assertThat(client().groups().find("/").orElseThrow().get("version").text(""))
+                .isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            teams: {%s: {}}                                          | root    | 2
+            policies: {/%s: {rules: [deny unconfined]}}              | root    | 2
+            teams: {%s: {}}                                          | team-%s | 0
+            teams: {%1$s: {}}, policies: {/%1$s: {rules: [allow root]}} | root    | 0
+            """)
+    void aFolderIsJudgedByTheTeamsAndPoliciesThatItBrings(String brought, String user, int exitCode)
+            throws IOException {
+        String name = "t" + Math.floorMod((brought + user).hashCode(), 100_000);
+        Path file =
+                file("{'id':'/%s/web','cmd':'run','instances':0,'user':'%s'}".formatted(name, user.formatted(name)));
+        Files.writeString(
+                file.resolveSibling("folder.yaml"),
+                "{folder: {name: %1$s}, secrets: {%1$s/first: {generate: true}}, %2$s}"
+                        .formatted(name, brought.formatted(name)));
+
+        String said = run(exitCode, "apply " + file.getParent());
+
+        assertThat(said.contains("refuses user")).as(said).isEqualTo(exitCode != 0);
+        assertThat(client().secrets().list(name)).hasSize(exitCode == 0 ? 1 : 0);
+    }
+
+    @Test
+    void twoFilesWithOneHostAreNamed() throws IOException {
+        Path web = file("{'id':'/new/web','cmd':'run','hosts':'twice.test'}");
+        Files.writeString(web.resolveSibling("api.yaml"), "{id: /new/api, cmd: run, hosts: twice.test}");
+        Files.writeString(web.resolveSibling("folder.yaml"), "{folder: {name: new, path: /new}}");
+
+        assertThat(run(2, "apply " + web.getParent()))
+                .containsPattern("web.json:1.*/new/web does not get twice.test")
+                .containsPattern("api.yaml:1.*/new/api does not get twice.test");
+    }
+
     @Test
     void aFolderWithAJobThatAPolicyRefusesChangesNothing() throws IOException {
         cluster.addDeveloper("ravi", "/ruled");
@@ -217,7 +290,15 @@ class RefusedChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"group remove /live/ --yes", "app remove /live//web", "app scale /live/web/ 0"})
+    @ValueSource(
+            strings = {
+                "group remove /live/ --yes",
+                "app remove /live//web",
+                "app scale /live/web/ 0",
+                "auth user grant admin developer /live/",
+                "policy allow /live/ root",
+                "alert silence --path /live/"
+            })
     void anIdWithAnEmptyPartNamesNothing(String command) {
         assertThat(run(REFUSED, command)).contains("has an empty part");
         assertThat(client().apps().get("/live/web").instances()).isEqualTo(1);
@@ -279,7 +360,7 @@ class RefusedChangesTest {
             quoteCharacter = '"',
             value = {
                 "checks | {'id':'/checks/web','cmd':'run $PORT0','instances':0}                  | no healthChecks",
-                "edge   | {'id':'/edge/web','cmd':'run','instances':0,'hosts':'a.test','health':'/'} | no edge routes"
+                "hosted | {'id':'/hosted/web','cmd':'run','hosts':'hosted.test','health':'/'} | no edge routes"
             })
     void aStrictFolderWithAWarningChangesNothing(String name, String app, String warning) throws IOException {
         Path folder = file(app).getParent();
@@ -290,7 +371,7 @@ class RefusedChangesTest {
         assertThat(run(2, "apply --strict --dry-run " + folder)).contains(warning);
         assertThat(run(2, "apply --strict " + folder)).contains("nothing was changed", warning);
         assertThat(client().secrets().find(name + "/key")).isEmpty();
-        run(0, "apply " + folder);
+        assertThat(run(6, "apply --dry-run " + folder)).contains("2 to create");
     }
 
     @Test

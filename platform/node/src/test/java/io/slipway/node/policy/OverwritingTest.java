@@ -306,6 +306,8 @@ class OverwritingTest {
         cluster.addDeveloper("ann", "/elsewhere");
         cluster.admin("slipway node drain 10.0.0.7");
         cluster.admin("slipway quota set audited --cpus 5");
+        cluster.ok(ADMIN, "POST", "/v2/apps", "{'id':'/audited','cmd':'run','instances':0}");
+        cluster.ok(ADMIN, "PUT", "/v2/apps/audited?dryRun=true", "{'env':{'KEY':'a long password'},'instances':7}");
         cluster.admin("slipway team create crew --owner ann");
         cluster.admin("slipway team update crew --remove --owner ann");
         Await.until(
@@ -314,6 +316,7 @@ class OverwritingTest {
         assertThat(cluster.admin("slipway audit -n 1000 --json"))
                 .contains("\"concerns\" : \"10.0.0.7\"", "DRAIN_AGENT agent_id=", "members=(name=ann role=owner)")
                 .contains("quota_configs=(role=audited limits=(cpus=5", "role=developer path=/elsewhere")
+                .contains("dry run env instances=7")
                 .doesNotContain("a password for tests", "a long password", hook);
     }
 

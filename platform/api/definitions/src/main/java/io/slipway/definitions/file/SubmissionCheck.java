@@ -47,6 +47,14 @@ public final class SubmissionCheck {
 
     /** For an update of what has this id. That of an app replaces only the fields that the file has. */
     public static Definition updating(Definition file, Kind kind, String id) {
+        file.json()
+                .get("id")
+                .text()
+                .filter(other -> !other.equals(id) && (other.startsWith("/") || !id.endsWith("/" + other)))
+                .ifPresent(other -> {
+                    throw refusal(
+                            file, "/id", "is '" + other + "', but this would change " + id + "; correct one of them.");
+                });
         if (kind == Kind.APP) {
             refuseShortFields(file);
         }

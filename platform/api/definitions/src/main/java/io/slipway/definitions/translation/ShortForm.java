@@ -247,7 +247,9 @@ record ShortForm(Draft draft, Member member) {
     /** Only the hosts become public: no other port, and no service port that would get around TLS. */
     private void hosts() {
         Json hosts = draft.take(at("hosts"));
-        if (!hosts.isMissing() && !asLabel(hosts).isBlank()) {
+        if (hasEmptyName(hosts)) {
+            draft.refuse(at("hosts"), "has an empty name; is a variable empty? For no host, write 'hosts: []'");
+        } else if (!hosts.isMissing() && !asLabel(hosts).isBlank()) {
             requirePort(at("hosts"));
             exposeFirstPort();
             label("HAPROXY_0_VHOST", hosts, at("hosts"));
@@ -262,6 +264,11 @@ record ShortForm(Draft draft, Member member) {
         } else if (tls.flag(false) && !draft.isFaulty(at("hosts"))) {
             draft.refuse(at("tls"), "needs hosts, such as 'hosts: [shop.example.com]'");
         }
+    }
+
+    private static boolean hasEmptyName(Json hosts) {
+        return (hosts.isArray() ? hosts.items().stream() : Stream.of(hosts))
+                .anyMatch(host -> host.text().filter(String::isBlank).isPresent());
     }
 
     /** Edge connects to a port of the host. Only apps on the bridge or the host's network get one by default. */

@@ -31,7 +31,7 @@ public abstract class ChangeCommand extends ApiCommand {
     /** Reports the change, after waiting for the deployment if requested. */
     protected final void report(Change change, List<String> apps, String what) {
         if (wait) {
-            new Rollout(context(), client()).await(change, apps, timeout);
+            new Rollout(context(), client()).awaitEffect(change, apps, timeout);
         }
         print(change, apps, what);
     }

@@ -80,7 +80,7 @@ final class PackageInstall extends ApiCommand {
             return;
         }
         if (dryRun) {
-            tryOut(order);
+            tryOut(order, options);
             return;
         }
         PackageRemoval packageRemoval = new PackageRemoval(context(), client(), waitOptions.limit());
@@ -89,8 +89,9 @@ final class PackageInstall extends ApiCommand {
         Optional<InstalledApps> started =
                 id.isEmpty() ? Optional.empty() : Optional.of(InstalledApps.read(client(), id));
         List<String> apps = started.map(InstalledApps::apps).orElse(List.of());
-        OpenPackage.warning(name, options).ifPresent(warning -> context().warn(warning + "."));
-        warnWithoutTokens(apps);
+        warn(
+                options,
+                apps.stream().flatMap(app -> client().apps().find(app).stream()).toList());
         checkJava(id, apps);
         if (waitOptions.waits()) {
             started.ifPresent(one -> one.await(context(), client(), waitOptions.limit()));
@@ -122,9 +123,14 @@ final class PackageInstall extends ApiCommand {
         installed.get("postInstallNotes").text().ifPresent(terminal()::line);
     }
 
-    private void tryOut(Packages.Installation order) {
+    private void tryOut(Packages.Installation order, Json options) {
         Json plan = PackageErrors.explained(
                 client(), name, () -> client().packages().planInstall(order));
+        Json rendered = plan.get("marathonJson");
+        warn(
+                options,
+                (rendered.get("apps").isArray() ? rendered.get("apps").items() : List.of(rendered))
+                        .stream().map(App::new).toList());
         if (json()) {
             terminal().json(plan);
         } else {
@@ -174,9 +180,9 @@ final class PackageInstall extends ApiCommand {
         }
     }
 
-    private void warnWithoutTokens(List<String> apps) {
+    private void warn(Json options, List<App> apps) {
+        OpenPackage.warning(name, options).ifPresent(warning -> context().warn(warning + "."));
         List<App> without = apps.stream()
-                .flatMap(app -> client().apps().find(app).stream())
                 .filter(app -> app.json().at("env", "SLIPWAY_TOKEN").isMissing()
                         && app.json().at("env", "SLIPWAY_ACCOUNT_TOKEN").isMissing())
                 .toList();
@@ -196,7 +202,7 @@ final class PackageInstall extends ApiCommand {
         return client().hasFeature("auth") && !client().hasFeature("tls");
     }
 
-    /** The package is installed by now, so a question that is only asked for a warning must not fail the command. */
+    /** A question that is only asked for a warning must not fail the command. */
     private boolean lacksAccountToken() {
         try {
             return givesNoTokens() && !serviceOption("account-token").isMissing();

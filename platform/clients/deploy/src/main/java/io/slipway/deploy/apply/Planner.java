@@ -1,6 +1,5 @@
 package io.slipway.deploy.apply;
 
-import io.slipway.deploy.release.ReleaseTerms;
 import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -14,6 +13,7 @@ import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.FolderReader;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
+import io.slipway.deploy.release.ReleaseTerms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,15 +41,14 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
                 .forEach(one -> cluster.hasLeft(one.item().id(), one.fate() == Leftover.Fate.REMOVE));
         List<Step> steps = new ArrayList<>();
         for (ObjectKind kind : kinds.all()) {
-            cluster.awaitRights(steps.stream()
-                    .anyMatch(step -> step.action().changes() && step.object().is(ObjectType.TEAM, ObjectType.POLICY)));
+            cluster.awaitRights(steps);
             cluster.awaitImages(steps.stream()
                     .anyMatch(step -> step.action().changes()
                             && step.object().is(ObjectType.SECRET, ObjectType.TEAM, ObjectType.PACKAGE)));
             steps.addAll(kind.plan(
                     objects.stream().filter(object -> kind.has(object.type())).toList(), errors));
         }
-        cluster.awaitRights(false);
+        cluster.awaitRights(List.of());
         cluster.awaitImages(false);
         if (errors.isEmpty()) {
             records.preview().ifPresent(terms -> errors.addAll(terms.objections(workloads(steps.stream()))));
@@ -59,7 +58,8 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
         }
         FolderReader.refuse(errors);
         if (cluster.isStrict()) {
-            ReleaseTerms.warningsOf(workloads(steps.stream().filter(step -> step.action().changes())))
+            ReleaseTerms.warningsOf(workloads(
+                            steps.stream().filter(step -> step.action().changes())))
                     .forEach(cluster::warn);
         }
         Map<String, Step> open = new LinkedHashMap<>();

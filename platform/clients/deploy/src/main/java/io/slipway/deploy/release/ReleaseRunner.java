@@ -15,7 +15,6 @@ import io.slipway.compose.group.Translation;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.BuildInfo;
 import io.slipway.definitions.comparison.FileDiff;
-import io.slipway.definitions.file.DefinitionWarnings;
 import io.slipway.definitions.file.JobSpecification;
 import io.slipway.definitions.file.Specification;
 import io.slipway.deploy.Caller;
@@ -88,7 +87,8 @@ final class ReleaseRunner {
                     .forEach(ReleaseRunner::requireOverlap);
         }
         this.desired = counted.withLabels(request.buildInfo.labels());
-        releaser.terms().warn(ReleaseTerms.warningsOf(desired.apps()).toList(), text -> {}); // they are shown with the changes
+        releaser.terms()
+                .warn(ReleaseTerms.warningsOf(desired.apps()).toList(), text -> {}); // they are shown with the changes
     }
 
     /** The services of a Compose project that get new tasks because their definitions have changed. */
@@ -139,8 +139,8 @@ final class ReleaseRunner {
 
     /** Shows what would change, without changing anything. */
     ReleasePreview dryRun() {
-        ReleasePlan plan = clusterWarnings.sifted(
-                () -> client.releases().preview(desired.apps(), request.policy, outageRetry::hasTimeLeft));
+        ReleasePlan plan = clusterWarnings.sifted(() ->
+                client.releases().preview(desired.apps(), request.policy, request.force, outageRetry::hasTimeLeft));
         ReleaseDiff diff = new ReleaseDiff(plan, before);
         List<String> steps = new Deployment(plan.json())
                 .steps().stream()

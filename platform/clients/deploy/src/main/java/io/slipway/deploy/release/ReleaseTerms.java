@@ -1,12 +1,12 @@
 package io.slipway.deploy.release;
 
-import io.slipway.definitions.file.DefinitionWarnings;
 import io.slipway.client.App;
 import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.BuildInfo;
+import io.slipway.definitions.file.DefinitionWarnings;
 import io.slipway.definitions.file.ReleaseField;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.watch.OutageRetry;

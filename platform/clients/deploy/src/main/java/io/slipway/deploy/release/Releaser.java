@@ -15,6 +15,7 @@ import io.slipway.definitions.file.Specification;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.Event;
 import io.slipway.deploy.compose.ComposeDeployment;
+import io.slipway.deploy.watch.Assumptions;
 import io.slipway.deploy.watch.ClusterWarnings;
 import io.slipway.deploy.watch.OutageRetry;
 import java.util.Collection;
@@ -29,7 +30,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url of the cluster, for links
  */
-public record Releaser(Caller caller, SlipwayClient client, String url, ReleaseTerms terms, ClusterWarnings warnings) {
+public record Releaser(
+        Caller caller,
+        SlipwayClient client,
+        String url,
+        ReleaseTerms terms,
+        ClusterWarnings warnings,
+        Assumptions assumptions) {
 
     /** The apps and pods of a translated definition, with absolute ids. */
     public static List<Json> members(Json definition) {

@@ -4,6 +4,7 @@ import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.Deployment;
 import io.slipway.client.Pod;
+import io.slipway.client.Release;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
@@ -37,6 +38,58 @@ public final class Rollout {
      */
     public void await(Change change, List<String> apps, Duration limit) {
         await(change, apps, List.of(), limit);
+    }
+
+    /**
+     * As {@link #await}, but a scaling or a restart of apps that a release runs in two versions is in effect before
+     * that release ends.
+     */
+    public void awaitEffect(Change change, List<String> apps, Duration limit) {
+        Optional<String> release = client.releases().list().stream()
+                .filter(one -> one.deployments().contains(change.deploymentId()) && divides(one, apps))
+                .map(Release::id)
+                .findFirst();
+        if (release.isEmpty()) {
+            await(change, apps, limit);
+            return;
+        }
+        new Poller(caller)
+                .until(
+                        "both versions of " + String.join(", ", apps),
+                        limit,
+                        () -> {
+                            Release now = client.releases().get(release.get());
+                            boolean done = divides(now, apps)
+                                    ? apps.stream()
+                                            .allMatch(id -> now.isSettled(id).orElse(true))
+                                    : now.hasEnded() && unready(apps).isEmpty();
+                            return new Poller.Status(
+                                    done,
+                                    "release " + now.id() + " runs two versions; " + String.join("; ", states(apps)));
+                        },
+                        () -> String.join(
+                                        "\n",
+                                        obstacles(
+                                                new Obstacles(
+                                                        client, caller.clock().now()),
+                                                apps)) + "\n'slipway release show " + release.get()
+                                + "' shows both versions.");
+    }
+
+    private static boolean divides(Release release, List<String> apps) {
+        return apps.stream().anyMatch(id -> release.isSettled(id).isPresent());
+    }
+
+    private List<String> states(List<String> apps) {
+        return apps.stream()
+                .flatMap(id -> client
+                        .apps()
+                        .find(id)
+                        .map(app -> Obstacles.summary(app) + obstacle(app))
+                        .or(() -> client.pods().find(id).map(this::summary))
+                        .map(summary -> id + " " + summary)
+                        .stream())
+                .toList();
     }
 
     /** Returns when the deployment has finished, and these apps and pods are gone. */
@@ -145,13 +198,7 @@ public final class Rollout {
         parts.add("step " + deployment.get().currentStep() + " of "
                 + deployment.get().totalSteps());
         unready(used).forEach(state -> parts.add("needs " + state));
-        for (String id : apps) {
-            client.apps()
-                    .find(id)
-                    .map(app -> Obstacles.summary(app) + obstacle(app))
-                    .or(() -> client.pods().find(id).map(this::summary))
-                    .ifPresent(summary -> parts.add(id + " " + summary));
-        }
+        parts.addAll(states(apps));
         deployment.get().json().get("currentActions").items().stream()
                 .flatMap(action -> action.get("readinessCheckResults").items().stream())
                 .filter(result -> !result.get("ready").flag(true))

@@ -26,6 +26,8 @@ final class Action {
                     + "|/package/(un)?install|/cosmos/service/update");
     private static final Pattern PUBLIC_FIELD =
             Pattern.compile("role|path|grants|uid|name|teams|fallback|severity|packageName|packageVersion|appId");
+    private static final Pattern WORKLOAD = Pattern.compile("(/marathon|/service/marathon)?/v2/(apps|pods|groups)/.+");
+    private static final Pattern WORKLOAD_FIELD = Pattern.compile("instances|scaleBy|version");
     private static final int VALUE_MAX = 100;
     private static final int LENGTH_MAX = 2000;
 
@@ -33,12 +35,21 @@ final class Action {
 
     /** Empty for other requests, and for a body that cannot be read. */
     static String of(HttpRequest request) {
+        boolean dryRun =
+                request.query().first("dryRun").filter("true"::equalsIgnoreCase).isPresent();
+        return ((dryRun ? "dry run " : "") + ofBody(request)).strip();
+    }
+
+    private static String ofBody(HttpRequest request) {
         String path = "/" + String.join("/", PathSegments.of(request.path()));
         try {
             if (OPERATOR.matcher(path).matches()) {
                 JsonNode call = Format.body(request, MessageType.MASTER_CALL);
                 String type = call.path("type").asText();
                 return cut((type + " " + text(call.path(type.toLowerCase(Locale.ROOT)))).strip(), LENGTH_MAX);
+            }
+            if (WORKLOAD.matcher(path).matches() && request.method().matches("PUT|PATCH")) {
+                return cut(fields(Json.parse(request.body()), WORKLOAD_FIELD.asMatchPredicate()), LENGTH_MAX);
             }
             if (PUBLIC.matcher(path).matches()) {
                 return cut(text(Json.parse(request.body())), LENGTH_MAX);

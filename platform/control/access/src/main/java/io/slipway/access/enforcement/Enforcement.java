@@ -117,6 +117,7 @@ public final class Enforcement {
                 request.attached(ChangeReview.class).orElse(ChangeReview.NONE),
                 requester,
                 this::judge,
+                () -> Assumption.of(request),
                 names,
                 disks,
                 limits,

@@ -8,6 +8,7 @@ import io.slipway.access.policy.Rule;
 import io.slipway.access.policy.Wish;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.text.WrittenId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,30 @@ record PolicyChange(
             throw ApiError.badRequest("path '" + text + "': expected that of a group, app or pod, such as /shop/api."
                     + " The job shop.report has the path /shop/report");
         }
+        WrittenId.emptyPart(text).ifPresent(why -> {
+            throw ApiError.badRequest("the path " + why);
+        });
         return path.resolve(PathId.ROOT);
+    }
+
+    /** A policy with these rules in place of its own. */
+    static Policy withRules(Policy present, List<String> rules) {
+        if (rules.size() > RULES_MAX) {
+            throw tooManyRules();
+        }
+        Policy policy = new Policy(List.of(), present.confined(), present.storageMb());
+        for (String text : rules) {
+            String[] words = String.valueOf(text).split(" +", 2);
+            if (words.length < 2 || !words[0].matches("allow|deny")) {
+                throw ApiError.badRequest("the rule '" + text + "': expected allow or deny, and a power");
+            }
+            policy = policy.with(new Rule(words[0].equals("allow"), permit(words[1])));
+        }
+        return policy;
+    }
+
+    private static ApiError tooManyRules() {
+        return ApiError.badRequest("a path can have " + RULES_MAX + " rules; reset its policy, and use wider ones");
     }
 
     /** @throws ApiError if it is not valid, or would refuse workloads */
@@ -94,21 +118,10 @@ record PolicyChange(
     private Policy applyTo(Policy present) {
         Policy policy = reset ? present.cleared() : present;
         if (rules.isPresent()) {
-            policy = new Policy(List.of(), policy.confined(), policy.storageMb());
+            policy = withRules(policy, rules.get());
         }
-        if (policy.rules().size()
-                        + deny.size()
-                        + allow.size()
-                        + rules.orElse(List.of()).size()
-                > RULES_MAX) {
-            throw ApiError.badRequest("a path can have " + RULES_MAX + " rules; reset its policy, and use wider ones");
-        }
-        for (String text : rules.orElse(List.of())) {
-            String[] words = String.valueOf(text).split(" +", 2);
-            if (words.length < 2 || !words[0].matches("allow|deny")) {
-                throw ApiError.badRequest("the rule '" + text + "': expected allow or deny, and a power");
-            }
-            policy = policy.with(new Rule(words[0].equals("allow"), permit(words[1])));
+        if (policy.rules().size() + deny.size() + allow.size() > RULES_MAX) {
+            throw tooManyRules();
         }
         for (String text : deny) {
             policy = policy.with(new Rule(false, permit(text)));

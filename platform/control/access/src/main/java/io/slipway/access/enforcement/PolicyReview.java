@@ -46,6 +46,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     private final ChangeReview permissions;
     private final Requester requester;
     private final Supplier<Judge> judges;
+    private final Supplier<Assumption> assumed;
     private final Consumer<String> onRefusal;
     private final NameGuard names;
     private final DiskQuotas disks;
@@ -59,6 +60,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
             ChangeReview permissions,
             Requester requester,
             Supplier<Judge> judges,
+            Supplier<Assumption> assumed,
             NameGuard names,
             DiskQuotas disks,
             ChangeReview limits,
@@ -71,6 +73,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
                 : permissions;
         this.requester = requester;
         this.judges = judges;
+        this.assumed = assumed;
         this.onRefusal = onRefusal;
     }
 
@@ -127,7 +130,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
         budget().check(before, after);
         checkNames(before, after);
         checkPreviews(judges.get(), before, after, Workload::of);
-        requirePrepared(judged(before, after, Workload::of));
+        requirePrepared(judged(judges.get(), before, after, Workload::of));
     }
 
     @Override
@@ -137,7 +140,11 @@ final class PolicyReview implements ChangeReview, CallerRights {
         budget().check(before, after);
         checkNames(before, after);
         checkPreviews(withOwnPreview(), before, after, Workload::of);
-        var unused = judged(before, after, Workload::of);
+        var unused = judged(ofDryRun(), before, after, Workload::of);
+    }
+
+    private Judge ofDryRun() {
+        return assumed.get().applyTo(judges.get());
     }
 
     /** A run plans before it records its preview. */
@@ -164,27 +171,26 @@ final class PolicyReview implements ChangeReview, CallerRights {
 
     @Override
     public void checkJob(Group before, Group after) {
-        requirePrepared(judgedJob(judges.get(), before, after));
+        requirePrepared(judgedJob(judges.get(), judges.get(), before, after));
     }
 
     @Override
     public void checkJobDryRun(Group before, Group after) {
-        var unused = judgedJob(withOwnPreview(), before, after);
+        var unused = judgedJob(ofDryRun(), withOwnPreview(), before, after);
     }
 
-    private List<Workload> judgedJob(Judge ofPreviews, Group before, Group after) {
+    private List<Workload> judgedJob(Judge judge, Judge ofPreviews, Group before, Group after) {
         permissions.checkJob(before, after);
         checkDisk(disks.objections(before, after));
         if (judges.get().policies().enforces() && !requester.identity().mayOperate()) {
             names.checkJob(before, after);
         }
         checkPreviews(ofPreviews, before, after, Workload::ofJob);
-        return judged(before, after, Workload::ofJob);
+        return judged(judge, before, after, Workload::ofJob);
     }
 
     /** The workloads that get new tasks. One that breaks its policy can still be scaled down and removed. */
-    private List<Workload> judged(Group before, Group after, Function<RunSpec, Workload> reader) {
-        Judge judge = judges.get();
+    private List<Workload> judged(Judge judge, Group before, Group after, Function<RunSpec, Workload> reader) {
         List<Workload> started = new ArrayList<>();
         if (judge.policies().enforces()) {
             boolean developer = !requester.identity().mayOperate();

@@ -18,6 +18,7 @@ import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.text.WrittenId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -221,6 +222,9 @@ final class UsersApi {
         Role known = Role.of(role)
                 .orElseThrow(() -> AuthError.invalid(
                         "role '" + role + "': expected admin, operator, developer or viewer, or owner"));
+        WrittenId.emptyPart(path).ifPresent(why -> {
+            throw AuthError.invalid("the path " + why);
+        });
         try {
             return new Grant(known, PathId.parse(path));
         } catch (IllegalArgumentException e) {

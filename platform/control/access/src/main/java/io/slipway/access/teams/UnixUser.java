@@ -17,6 +17,11 @@ public record UnixUser(String name, int uid) {
     /** With prefix and suffix, this fits into the 32 characters of a user name. */
     private static final int STEM_MAX = 21;
 
+    /** The name that a short top-level name gets for its first user. */
+    public static String firstName(String topLevel) {
+        return of(topLevel, FIRST_UID, false).name();
+    }
+
     /** @param again whether this top-level name has had a user before */
     static UnixUser of(String topLevel, int uid, boolean again) {
         String stem = DnsLabels.label(topLevel, STEM_MAX);

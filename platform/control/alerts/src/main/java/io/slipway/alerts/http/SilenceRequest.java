@@ -4,6 +4,7 @@ import io.slipway.alerts.state.Silence;
 import io.slipway.http.HttpError;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemKinds;
+import io.slipway.runtime.text.WrittenId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -60,6 +61,9 @@ record SilenceRequest(
     /** The path decides who may set and see the silence. One for a single problem gets the path of that. */
     private String scope(List<Problem> present) {
         String given = line("path", path);
+        WrittenId.emptyPart(given).filter(any -> !line("path", path).isEmpty()).ifPresent(why -> {
+            throw new HttpError(400, "the path " + why);
+        });
         String id = line("problem", problem);
         if (given.isEmpty() && !id.isEmpty()) {
             given = present.stream()

@@ -22,6 +22,7 @@ import io.slipway.runtime.codes.Warning;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,22 @@ final class JobRequest {
         this.body = ParsedBody.take(request, JsonNode.class, AppRequests::parse);
         this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE;
         this.strictness = Strictness.of(request.headers()::first, Strictness.NOTHING);
+    }
+
+    private JobRequest(JobRequest other) {
+        this.body = other.body.deepCopy();
+        this.aware = other.aware;
+        this.strictness = other.strictness;
+    }
+
+    /** The job if the request asks to be refused for an image that is new to it. The request stays unread. */
+    Optional<Job> withNewImage(@Nullable JobEntry before) {
+        if (strictness == Strictness.NOTHING) {
+            return Optional.empty();
+        }
+        Job job = new JobRequest(this).job(before, true).job();
+        List<String> had = before == null ? List.of() : JobApp.of(before.job()).images();
+        return had.containsAll(JobApp.of(job).images()) ? Optional.empty() : Optional.of(job);
     }
 
     /** The warnings about what has been read. */

@@ -23,6 +23,7 @@ import io.slipway.http.paths.Target;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.decision.Operations;
 import io.slipway.jobs.definition.Job;
+import io.slipway.jobs.definition.JobApp;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.definition.RunRequest;
 import io.slipway.jobs.state.JobEntry;
@@ -33,8 +34,10 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.mesosapi.TaskOwner;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -257,7 +260,7 @@ public final class JobsApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> create(HttpRequest request, boolean withSchedules) {
-        return write(201, request, (operations, sent) -> {
+        return define(201, request, "", (operations, sent) -> {
             JobJson.Read read = sent.job(null, withSchedules);
             JobReview.of(request).checkChange(null, read.job(), jobs.volumes());
             sent.refuseMistakes(null, read, jobs::hasSecret);
@@ -267,7 +270,7 @@ public final class JobsApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> update(HttpRequest request, String id, boolean withSchedules) {
-        return write(200, request, (operations, sent) -> {
+        return define(200, request, id, (operations, sent) -> {
             check(request, operations, id);
             JobEntry before = operations.job(id);
             JobJson.Read read = sent.job(before, withSchedules);
@@ -280,7 +283,7 @@ public final class JobsApi implements HttpHandler {
 
     /** It changes nothing, and does not need the secrets and jobs that the definition names. */
     private CompletionStage<HttpResponse> checkPolicies(HttpRequest request, String id) {
-        return write(200, request, (operations, sent) -> {
+        return define(200, request, id, (operations, sent) -> {
             JobEntry before = operations.state().jobs().get(id);
             Job job = sent.job(before, true).job();
             JobReview.of(request).checkDryRun(before == null ? null : before.job(), job);
@@ -419,7 +422,31 @@ public final class JobsApi implements HttpHandler {
     /** The body is read within the change, because it is completed from what it replaces. */
     private CompletionStage<HttpResponse> write(
             int status, HttpRequest request, BiFunction<Operations, JobRequest, JsonNode> operation) {
+        return write(status, request, new JobRequest(request), operation);
+    }
+
+    /** As {@link #write}, after the image has been looked up. That uses secrets, so permissions are checked first. */
+    private CompletionStage<HttpResponse> define(
+            int status, HttpRequest request, String id, BiFunction<Operations, JobRequest, JsonNode> operation) {
         JobRequest sent = new JobRequest(request);
+        return jobs.change(operations -> {
+                    JobEntry before = operations.state().jobs().get(id);
+                    Optional<Job> job = sent.withNewImage(before);
+                    job.ifPresent(one -> JobReview.of(request).checkDryRun(before == null ? null : before.job(), one));
+                    return job;
+                })
+                .thenCompose(job -> job.map(one -> jobs.checkImages(JobApp.of(one)))
+                        .orElse(CompletableFuture.completedFuture(List.of())))
+                .thenCompose(warnings -> {
+                    warnings.stream().filter(Warning::isHarmful).findFirst().ifPresent(warning -> {
+                        throw ValidationFailure.notValid("/run/docker/image", warning.message());
+                    });
+                    return write(status, request, sent, operation);
+                });
+    }
+
+    private CompletionStage<HttpResponse> write(
+            int status, HttpRequest request, JobRequest sent, BiFunction<Operations, JobRequest, JsonNode> operation) {
         return jobs.change(limited(request, operations -> operation.apply(operations, sent)))
                 .thenApply(body -> {
                     HttpResponse.Full response = json(status, body);

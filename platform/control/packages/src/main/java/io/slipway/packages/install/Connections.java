@@ -50,11 +50,12 @@ public final class Connections {
     }
 
     /**
-     * Creates the password of a rendered app or group, and checks that its clients have it.
+     * Creates the password of a rendered app or group, and checks its other secrets and that its clients have it.
      *
      * @param wasOpen whether it is installed without a login
      */
     public CompletableFuture<Void> prepareLogin(Caller caller, ObjectNode rendered, boolean wasOpen, boolean dryRun) {
+        logins.requireSecrets(rendered);
         CompletableFuture<Void> provided =
                 dryRun ? CompletableFuture.completedFuture(null) : logins.provide(caller, rendered);
         return Logins.isRequired(rendered)

@@ -7,10 +7,12 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.http.HttpTransport;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.packages.render.Rendering;
+import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.id.Ids;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,13 +24,16 @@ public final class Logins {
     private static final int PASSWORD_BYTES = 20;
 
     private final Upstream secrets;
+    private final Predicate<String> exists;
     private final UnaryOperator<String> bcrypt;
     private final Ids ids;
     private final Executor worker;
 
     /** @param worker computes the hashes */
-    public Logins(HttpTransport secrets, UnaryOperator<String> bcrypt, Ids ids, Executor worker) {
+    public Logins(
+            HttpTransport secrets, Predicate<String> exists, UnaryOperator<String> bcrypt, Ids ids, Executor worker) {
         this.secrets = new Upstream(secrets, "Secrets");
+        this.exists = exists;
         this.bcrypt = bcrypt;
         this.ids = ids;
         this.worker = worker;
@@ -46,6 +51,22 @@ public final class Logins {
     /** The path of a secret of an app; empty if it has none of this name. */
     static String source(JsonNode app, String name) {
         return app.path("secrets").path(name).path("source").asText();
+    }
+
+    /** @throws CosmosException if a rendered app or group names a secret that does not exist and is not provided */
+    void requireSecrets(JsonNode rendered) {
+        String id = Rendering.id(rendered);
+        boolean provides = rendered.findValue(ServiceLabels.PASSWORD) != null;
+        List<String> provided = provides ? List.of(id + "/password", id + "/password-hash") : List.of();
+        rendered.findValues("secrets").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(secret -> secret.path("source").asText().replaceFirst("^/", ""))
+                .filter(path -> !path.isEmpty() && !provided.contains("/" + path) && !exists.test(path))
+                .findFirst()
+                .ifPresent(path -> {
+                    throw new CosmosException(CosmosError.of(
+                            "SecretMissing", Warning.secretMissing(id, path).message()));
+                });
     }
 
     /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */

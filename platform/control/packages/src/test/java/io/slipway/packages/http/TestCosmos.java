@@ -77,7 +77,8 @@ final class TestCosmos implements AutoCloseable {
                 new Packages.Access(
                         new LoopbackTransport(request -> CompletableFuture.completedStage(secret(request))),
                         password -> "hashed",
-                        Set.of("bank", "shop")::contains));
+                        Set.of("bank", "shop")::contains,
+                        path -> !path.contains("missing")));
         log.start();
     }
 

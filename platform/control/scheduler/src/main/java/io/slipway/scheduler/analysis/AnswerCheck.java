@@ -30,6 +30,9 @@ final class AnswerCheck {
     /** A new version may fail its first requests. It is also the time for which an idle route is watched. */
     private static final Duration LEAST = Duration.ofSeconds(10);
 
+    /** How long the reports about a new route are awaited beyond that. It has no past that shows its clients. */
+    private static final Duration FIRST = Duration.ofSeconds(1);
+
     private static final Duration MOST = Duration.ofSeconds(30);
 
     /** Edge gives up on a request after 50 s by default. */
@@ -83,8 +86,12 @@ final class AnswerCheck {
         return all;
     }
 
-    /** Returns good or bad once that is decided, and pending until then. Only for a rollout that is complete. */
-    Comparison look(Instant now) {
+    /**
+     * Returns good or bad once that is decided, and pending until then. Only for a rollout that is complete.
+     *
+     * @param opened whether edge has just begun to route a host to a new app
+     */
+    Comparison look(Instant now, boolean opened) {
         if (since == null) {
             since = now.plus(REPORTS);
             watched = within(BEFORE);
@@ -100,6 +107,12 @@ final class AnswerCheck {
                     watched.putIfAbsent(route, answers);
                 }
             });
+            within(BEFORE).forEach((route, answers) -> {
+                if (isNew.test(route.app()) && answers.failed() > 0) {
+                    watched.putIfAbsent(route, answers);
+                }
+            });
+            boolean early = opened && elapsed.compareTo(FIRST) < 0;
             List<Comparison> all = watched.keySet().stream()
                     .map(route -> compare(
                             route,
@@ -110,7 +123,7 @@ final class AnswerCheck {
             result = Stream.of(Verdict.BAD, Verdict.PENDING)
                     .flatMap(verdict -> all.stream().filter(one -> one.verdict() == verdict))
                     .findFirst()
-                    .orElse(new Comparison(Verdict.GOOD, ""));
+                    .orElse(new Comparison(early ? Verdict.PENDING : Verdict.GOOD, ""));
         }
         return result;
     }

@@ -120,11 +120,16 @@ public final class ReleaseObserver {
             Optional<String> why = warmups.lack(release).or(() -> Optional.ofNullable(unrouted.get(release.id())));
             observations.computeIfPresent(release.id(), (id, seen) -> seen.withUnreachable(why));
         }
-        compareAnswers(deploying, observations, now);
+        compareAnswers(deploying, observations, edges, unrouted.keySet(), now);
         return observations;
     }
 
-    private void compareAnswers(List<Release> deploying, Map<String, Observation> observations, Instant now) {
+    private void compareAnswers(
+            List<Release> deploying,
+            Map<String, Observation> observations,
+            Edges edges,
+            Set<String> unrouted,
+            Instant now) {
         Map<String, AnswerCheck> used = new HashMap<>();
         for (Release release : deploying) {
             AnswerCheck check = Objects.requireNonNullElseGet(
@@ -134,13 +139,23 @@ public final class ReleaseObserver {
             Stage stage = release.status().stage();
             if (core.deployment(release.status().deployments().get(0)).isEmpty()
                     && (stage == null || stage.phase() == Stage.Phase.RETIRING)) {
-                Comparison result = check.look(now);
+                boolean opens = opensHost(release, edges);
+                Comparison result = opens && unrouted.contains(release.id())
+                        ? new Comparison(Stage.Verdict.PENDING, "")
+                        : check.look(now, opens);
                 observations.computeIfPresent(
                         release.id(), (id, seen) -> seen.withAnswers(result.verdict(), result.message()));
             }
         }
         answers = used;
         tryNewTasks(deploying, observations, now);
+    }
+
+    private boolean opensHost(Release release, Edges edges) {
+        return compared(release).stream()
+                .filter(release::isNew)
+                .flatMap(id -> Edges.checked(core.runSpec(id).orElseThrow()).stream())
+                .anyMatch(edges::isHeard);
     }
 
     /** Has a rolling release that can go back keep an old instance, for half of its time limit at most. */

@@ -48,7 +48,8 @@ public final class HostCheck {
     public List<Warning> warnings(ChangeReview review, boolean movesHosts) {
         List<HostRoute> routes = released.stream()
                 .flatMap(id -> after.runSpec(id).stream())
-                .flatMap(app -> Edges.checked(app).stream())
+                .filter(app -> Edges.CHECK.isOn(app.labels()))
+                .flatMap(app -> HostRoute.of(app).stream())
                 .toList();
         if (routes.isEmpty()) {
             return List.of();
@@ -64,14 +65,17 @@ public final class HostCheck {
             List<HostRoute> own = had.getOrDefault(route.claim(), List.of()).stream()
                     .filter(old -> old.service().equals(route.service()))
                     .toList();
+            holder(route, own, wanted.getOrDefault(route.claim(), List.of()))
+                    .ifPresent(other -> warnings.add(taken(route, other, review, movesHosts)));
+            if (after.runSpec(route.app()).filter(Edges::isChecked).isEmpty()) {
+                continue; // it is stopped, so it only holds the host
+            }
             if (edges.serving(route).stream().anyMatch(edge -> edge.reports().isEmpty())) {
                 warnings.add(warning(
                         WarningCode.EDGE_SILENT,
                         route,
                         "no running edge has reported, so " + route.claim() + " may not lead to " + route.app()));
             }
-            holder(route, own, wanted.getOrDefault(route.claim(), List.of()))
-                    .ifPresent(other -> warnings.add(taken(route, other, review, movesHosts)));
             had.getOrDefault(route.claim(), List.of()).stream()
                     .filter(old -> own.isEmpty() && givesUpTooEarly(old, route))
                     .forEach(old -> warnings.add(warning(

@@ -160,7 +160,8 @@ public final class MarathonApi implements HttpHandler {
         if (response.status() >= 400
                 && request.path().startsWith("/slipway/")
                 && response instanceof HttpResponse.Full full
-                && Json.parse(full.body()) instanceof ObjectNode body) {
+                && Json.parse(full.body()) instanceof ObjectNode body
+                && !body.has("code")) {
             body.put("code", ErrorCode.of(full.status(), body::has).text());
             return new HttpResponse.Full(full.status(), full.headers(), Json.bytes(body));
         }

@@ -112,7 +112,8 @@ final class ReleaseRoutes {
 
     private CompletableFuture<HttpResponse> list(Call call) {
         List<ReleaseView> all = new ArrayList<>();
-        call.seen(scheduler).releases().forEach(release -> all.add(ReleaseView.of(release)));
+        Snapshot seen = call.seen(scheduler);
+        seen.releases().forEach(release -> all.add(ReleaseView.of(seen, release)));
         Collections.reverse(all);
         return AppRoutes.done(json(200, new Listing(all)));
     }
@@ -190,6 +191,7 @@ final class ReleaseRoutes {
                         json(
                                 201,
                                 ReleaseView.of(
+                                        scheduler.snapshot(),
                                         find(scheduler.snapshot(), id),
                                         scheduler::urls,
                                         changes,
@@ -222,7 +224,8 @@ final class ReleaseRoutes {
     }
 
     private HttpResponse.Full answer(Snapshot snapshot, int status, String id) {
-        return json(status, ReleaseView.of(find(snapshot, id), scheduler::urls, List.of(), List.of(), List.of()));
+        return json(
+                status, ReleaseView.of(snapshot, find(snapshot, id), scheduler::urls, List.of(), List.of(), List.of()));
     }
 
     private static Release find(Snapshot snapshot, String id) {

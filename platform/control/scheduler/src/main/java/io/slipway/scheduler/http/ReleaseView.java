@@ -8,12 +8,15 @@ import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
+import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.release.Stage;
+import io.slipway.scheduler.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -61,18 +64,25 @@ record ReleaseView(
 
     record Job(String id, String run, String state, String since, String note) {}
 
-    record App(String id, String version, Optional<String> versionBefore, Optional<List<String>> urls) {}
+    /** @param settled only while it runs two versions: whether each serves with the instances that it should have */
+    record App(
+            String id,
+            String version,
+            Optional<String> versionBefore,
+            Optional<List<String>> urls,
+            Optional<Boolean> settled) {}
 
     private static <T> Optional<List<T>> unlessEmpty(List<T> list) {
         return list.isEmpty() ? Optional.empty() : Optional.of(list);
     }
 
-    static ReleaseView of(Release release) {
-        return of(release, app -> List.of(), List.of(), List.of(), List.of());
+    static ReleaseView of(Snapshot snapshot, Release release) {
+        return of(snapshot, release, app -> List.of(), List.of(), List.of(), List.of());
     }
 
     /** @param urls those of an app; only a live release shows them */
     static ReleaseView of(
+            Snapshot snapshot,
             Release release,
             Function<PathId, List<String>> urls,
             List<ChangeView> changes,
@@ -88,13 +98,17 @@ record ReleaseView(
                         job.note()))
                 .toList();
         List<App> apps = new ArrayList<>();
+        Set<PathId> divided = status.state() == ReleaseStatus.State.DEPLOYING
+                ? Split.of(release).keySet()
+                : Set.of();
         release.plan()
                 .apps()
                 .forEach((id, change) -> apps.add(new App(
                         id.toString(),
                         Timestamps.format(change.version()),
                         Optional.ofNullable(change.versionBefore()).map(Timestamps::format),
-                        unlessEmpty(status.state() == ReleaseStatus.State.LIVE ? urls.apply(id) : List.of()))));
+                        unlessEmpty(status.state() == ReleaseStatus.State.LIVE ? urls.apply(id) : List.of()),
+                        Optional.of(id).filter(divided::contains).map(app -> snapshot.isSettled(release, app)))));
         Map<String, JsonNode> policy = new LinkedHashMap<>();
         release.plan().policy().write().forEachEntry(policy::put);
         return new ReleaseView(

@@ -120,6 +120,13 @@ public final class Deployer {
                     .toList();
             checks = checks.and(new HostCheck(core.root(), target, relabelled, surroundings.edges())
                     .warnings(options.review(), false));
+            checks = checks.and(new NewImages(core, surroundings)
+                    .warnings(
+                            scope.named().stream()
+                                    .flatMap(id -> target.runSpec(id).stream())
+                                    .toList(),
+                            () -> options.review()
+                                    .checkDryRun(core.root(), proposal(target).root())));
         }
         return deploy(target, options.with(checks), scope, changes -> RestoredImages.inherited(core, changes));
     }

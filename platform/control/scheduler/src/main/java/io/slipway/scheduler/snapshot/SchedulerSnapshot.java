@@ -24,6 +24,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.group.GroupHistory;
+import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
@@ -32,6 +33,7 @@ import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.offers.OfferStats;
 import io.slipway.scheduler.offers.WithheldOffers;
 import io.slipway.scheduler.release.Release;
+import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
@@ -302,6 +304,29 @@ public record SchedulerSnapshot(
     @Override
     public int ended(RunSpec spec) {
         return Endings.count(spec, instances.getOrDefault(spec.id(), List.of()));
+    }
+
+    @Override
+    public boolean isSettled(Release release, PathId id) {
+        Split split = Split.of(release).get(id);
+        RunSpec app = root().runSpec(id).orElse(null);
+        if (split == null || app == null) {
+            return false;
+        }
+        List<Instance> all = instances.getOrDefault(id, List.of());
+        boolean restarts = active.stream()
+                .anyMatch(deployment ->
+                        all.stream().anyMatch(one -> deployment.sentenced().contains(one.id())));
+        long fresh = all.stream()
+                .filter(one -> split.isNew(one) && Serving.isServing(app, one))
+                .count();
+        long old = all.stream()
+                .filter(one -> !split.isNew(one) && Serving.isServing(split.old(), one))
+                .count();
+        return !restarts
+                && fresh == split.wantedNew(app.instances())
+                && old == split.wantedOld()
+                && all.stream().filter(Instance::isActive).count() == fresh + old;
     }
 
     /** The first few, of those that wait or of those that do not. */

@@ -73,6 +73,11 @@ public interface Snapshot {
         return 0;
     }
 
+    /** Whether both versions of an app serve with the instances that they should have, and no others run. */
+    default boolean isSettled(Release release, PathId app) {
+        return false;
+    }
+
     /** The launch queue. */
     List<QueueItem> queue();
 

@@ -5,6 +5,7 @@ const OWN = {
   changed: () => REOPEN,
   unauthenticated: () => 'Your login has ended. Reload the page to log in again.',
   locked: () => 'A deployment that is still running changes the same services. Wait for it, or replace it.',
+  'invalid-definition': cause => cause.replace('Object is not valid', 'The definition has errors'),
   conflict: cause => cause,
   ERR_SECRET_EXISTS: cause => `${cause} Choose another name, or use Change in its row.`,
   ERR_SECRET_IN_USE: cause => `${cause} To delete it anyway, open this dialog again.`,

@@ -60,6 +60,7 @@ public final class Cluster {
     private final Map<String, Json> notes = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean awaitsRights;
+    private boolean knowsPolicies = true;
     private boolean awaitsImages;
 
     /**
@@ -140,9 +141,23 @@ public final class Cluster {
         left.put(id, removed);
     }
 
-    /** Says whether a team or a policy of the folder is still to be applied. */
-    public void awaitRights(boolean pending) {
-        awaitsRights = pending;
+    /** Says which steps are still to be applied, so that dry runs are judged by their teams and policies. */
+    public void awaitRights(List<Step> steps) {
+        List<Step> pending = steps.stream()
+                .filter(step -> step.action().changes() && step.object().is(ObjectType.TEAM, ObjectType.POLICY))
+                .toList();
+        List<String> newTeams = pending.stream()
+                .filter(step -> step.object().is(ObjectType.TEAM) && step.action() == Step.Action.CREATE)
+                .map(step -> step.object().id())
+                .toList();
+        Map<String, Json> rules = new TreeMap<>();
+        pending.stream()
+                .filter(step -> step.object().is(ObjectType.POLICY))
+                .forEach(step -> rules.put(
+                        step.object().id(), Json.texts(step.after().get("rules").texts())));
+        awaitsRights = !pending.isEmpty();
+        knowsPolicies = releaser.assumptions().assume(newTeams, rules)
+                && pending.stream().noneMatch(step -> step.changes("enforce"));
     }
 
     /** Says whether a secret, a team or a package of the folder is still to be applied, which a pull may need. */
@@ -161,7 +176,7 @@ public final class Cluster {
                 return object;
             });
         } catch (ClientException e) {
-            if (e.is(ErrorCode.POLICY_REFUSED) && !awaitsRights) {
+            if (e.is(ErrorCode.POLICY_REFUSED) && !isPending(e)) {
                 throw object.wrong(String.valueOf(e.getMessage()));
             } else if (e.status() / 100 != 4 || e.status() == 401) {
                 throw e;
@@ -169,8 +184,15 @@ public final class Cluster {
         }
     }
 
-    boolean awaitsRights() {
-        return awaitsRights;
+    /** Whether a team or a policy of the folder may still permit it. It is checked again when those are applied. */
+    boolean isPending(ClientException refusal) {
+        return refusal.status() == 403
+                && awaitsRights
+                && (!knowsPolicies || refusal.refusedFields().isEmpty());
+    }
+
+    boolean awaitsImages() {
+        return awaitsImages;
     }
 
     /** Drops all that was read. */
@@ -231,8 +253,22 @@ public final class Cluster {
     void requireSecret(Declared object, String written) {
         String path = written.replaceFirst("^/", "");
         if (!path.isEmpty() && !secrets().containsKey(path) && !brings(path)) {
-            throw object.wrong("there is no secret '" + path + "'; add it to 'secrets', or create it");
+            throw noSecret(object, path);
         }
+    }
+
+    /** The same for a package, which makes only its own password. */
+    void requireSecretOfPackage(Declared object, String written) {
+        String path = written.replaceFirst("^/", "");
+        boolean own = Source.isWithin("/" + path, object.id());
+        if (own && !path.matches(".*/password(-hash)?") && !secrets().containsKey(path) && !declaresSecret(path)) {
+            throw noSecret(object, path);
+        }
+        requireSecret(object, written);
+    }
+
+    private static DeployException noSecret(Declared object, String path) {
+        return object.wrong("there is no secret '" + path + "'; add it to 'secrets', or create it");
     }
 
     /**
@@ -250,9 +286,13 @@ public final class Cluster {
 
     /** Packages and Compose projects make the secrets below their paths. */
     private boolean brings(String path) {
-        return declares(ObjectType.SECRET.key(path))
+        return declaresSecret(path)
                 || Stream.concat(source.of(ObjectType.PACKAGE), source.of(ObjectType.COMPOSE))
-                        .anyMatch(one -> Source.isWithin("/" + path, one.id()))
+                        .anyMatch(one -> Source.isWithin("/" + path, one.id()));
+    }
+
+    private boolean declaresSecret(String path) {
+        return declares(ObjectType.SECRET.key(path))
                 || source.of(ObjectType.USER)
                         .anyMatch(user -> UserKind.secret(user).equals(path));
     }

@@ -1,13 +1,13 @@
 package io.slipway.deploy.apply.kinds;
 
-import io.slipway.deploy.Event;
-import io.slipway.deploy.Caller;
 import io.slipway.client.App;
 import io.slipway.client.ReleasePlan;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.json.Json;
 import io.slipway.compose.group.Build;
 import io.slipway.compose.group.Translation;
+import io.slipway.deploy.Caller;
+import io.slipway.deploy.Event;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.compose.ComposeDeployment;

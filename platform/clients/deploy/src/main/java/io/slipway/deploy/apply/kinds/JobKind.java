@@ -1,6 +1,8 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.Job;
+import io.slipway.client.Refusal;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
@@ -38,7 +40,7 @@ final class JobKind extends ObjectKind {
     Step plan(Declared object) {
         Step step = super.plan(object);
         if (step.action().changes()) {
-            cluster.checkPolicies(object, () -> client.jobs().check(object.id(), object.json()));
+            cluster.checkPolicies(object, () -> check(object));
             after(object).stream()
                     .filter(id -> !all().containsKey(id) && !cluster.declares(ObjectType.JOB.key(id)))
                     .findFirst()
@@ -49,6 +51,18 @@ final class JobKind extends ObjectKind {
         return step.action() == Step.Action.CREATE
                 ? Step.between(object, Json.MISSING, object.json().with("id", Json.MISSING))
                 : step;
+    }
+
+    private void check(Declared object) {
+        try {
+            client.refusing(cluster.awaitsImages() ? Refusal.NOTHING : Refusal.HARMFUL)
+                    .jobs()
+                    .check(object.id(), object.json());
+        } catch (ClientException e) {
+            throw e.status() == 422 && !e.details().isEmpty()
+                    ? object.wrong(e.details().get(0).errors().get(0))
+                    : e;
+        }
     }
 
     @Override

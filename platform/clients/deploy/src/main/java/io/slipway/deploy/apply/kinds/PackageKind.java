@@ -7,6 +7,7 @@ import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.Difference;
+import io.slipway.definitions.file.References;
 import io.slipway.definitions.translation.FieldPath;
 import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.source.Declared;
@@ -139,6 +140,9 @@ final class PackageKind extends ObjectKind {
         }
         Json rendered = rendered(step);
         Step change = step;
+        workloads(step).stream()
+                .flatMap(References::secrets)
+                .forEach(path -> cluster.requireSecretOfPackage(object, path));
         cluster.checkPolicies(object, () -> {
             Object unused = change.action() == Step.Action.CREATE
                     ? client.packages().planInstall(order(change))

@@ -23,12 +23,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Apps and pods. The cluster compares them, by the same decision that a release makes. */
 final class WorkloadKind extends ObjectKind {
     private static final String JOBS = "releaseJobs";
+    private static final Pattern MEMBER = Pattern.compile("/apps\\(([0-9]+)\\)");
     private static final int ASSIGNED_MIN = 10_000;
     private static final int ASSIGNED_MAX = 20_000;
     private static final int COMPARED_AT_ONCE = 1000;
@@ -157,14 +160,27 @@ final class WorkloadKind extends ObjectKind {
                     .sum();
             boolean first = compare(batch.subList(0, half), steps, errors);
             boolean second = compare(batch.subList(half, batch.size()), steps, errors);
-            if (first && second && e.status() != 413 && !isPending(e)) {
-                errors.add(e.getMessage()
-                        + e.details().stream()
-                                .map(one -> "; " + String.join("; ", one.errors()))
-                                .collect(Collectors.joining()));
+            if (first && second && e.status() != 413 && !cluster.isPending(e)) {
+                errors.addAll(together(batch, e));
             }
             return first && second && e.status() == 413;
         }
+    }
+
+    /** What is wrong only with these files together, such as a host in two of them. */
+    private static List<String> together(List<Declared> batch, ClientException refusal) {
+        if (refusal.details().isEmpty()) {
+            return List.of(String.valueOf(refusal.getMessage()));
+        }
+        return refusal.details().stream()
+                .map(one -> {
+                    Matcher member = MEMBER.matcher(one.path());
+                    String text = String.join("; ", one.errors());
+                    return member.lookingAt()
+                            ? batch.get(Integer.parseInt(member.group(1))).placed(text)
+                            : text;
+                })
+                .toList();
     }
 
     /** Only those that a new commit replaces have its labels. */
@@ -184,13 +200,8 @@ final class WorkloadKind extends ObjectKind {
                 .toList());
     }
 
-    /** What a team or a policy of the same folder may permit is checked again when those are applied. */
-    private boolean isPending(ClientException refusal) {
-        return refusal.status() == 403 && cluster.awaitsRights();
-    }
-
     private void refused(List<Declared> file, ClientException refusal, List<Step> steps, List<String> errors) {
-        if (isPending(refusal)) {
+        if (cluster.isPending(refusal)) {
             file.forEach(one -> steps.add(Step.unknown(
                     one,
                     cluster.apps().containsKey(one.id()) ? guess(one) : Step.Action.CREATE,
