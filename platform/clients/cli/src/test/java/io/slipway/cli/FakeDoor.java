@@ -40,6 +40,7 @@ final class FakeDoor implements HttpHandler, AutoCloseable {
         Stream.of(
                         "volumes",
                         "problems",
+                        "releases",
                         "network",
                         "overview/counts",
                         "overview/services",

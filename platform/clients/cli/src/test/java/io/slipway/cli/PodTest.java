@@ -65,7 +65,7 @@ class PodTest {
     void anUpdateKeepsTheInstancesAndRefusesTheFileOfAnotherPod() {
         CommandRun other = CommandRun.withInput(door, "{\"id\":\"/pay\"}", "pod", "update", "cart", "-");
         assertThat(other.exitCode()).isEqualTo(2);
-        assertThat(other.err()).contains("that of /pay, not of /cart");
+        assertThat(other.err()).contains("is '/pay', but this would change /cart");
 
         assertThat(CommandRun.withInput(door, "{\"containers\":[]}", "pod", "update", "cart", "-")
                         .exitCode())

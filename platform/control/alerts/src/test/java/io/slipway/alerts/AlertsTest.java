@@ -54,7 +54,8 @@ class AlertsTest {
         cluster.add("ops", ",'everySeconds':100");
         cluster.begin("/shop/told", true);
         cluster.pass(20);
-        cluster.call(200, "PUT", "/silences/a", "{'path':'shop/','seconds':300}");
+        cluster.call(400, "PUT", "/silences/a", "{'path':'shop/','seconds':300}");
+        cluster.call(200, "PUT", "/silences/a", "{'path':'shop','seconds':300}");
         cluster.begin("/shop/brief", true);
         cluster.begin("/shop/lasting", true);
         cluster.pass(200);

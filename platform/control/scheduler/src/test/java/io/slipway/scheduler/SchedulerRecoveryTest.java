@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.FakeTasks.FakeTask;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.operations.SchedulerApi.AppMode;
@@ -213,7 +214,8 @@ class SchedulerRecoveryTest {
     }
 
     private static boolean refused(CompletableFuture<?> answer) {
-        return answer.handle((done, failure) -> failure instanceof RejectedExecutionException)
+        return answer.handle((done, failure) ->
+                        failure != null && Failures.cause(failure) instanceof RejectedExecutionException)
                 .getNow(false);
     }
 

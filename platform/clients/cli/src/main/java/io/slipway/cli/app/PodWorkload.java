@@ -9,7 +9,6 @@ import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.TaskFailure;
 import io.slipway.client.json.Json;
-import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.EscapedText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -139,13 +138,8 @@ record PodWorkload(SlipwayClient client, Pod pod) implements Deployed {
 
     /** Replaces the whole definition. Without {@code scaling} in it, the number of instances stays. */
     Change replace(Json definition, boolean force) {
-        String named = Apps.absolute(definition.get("id").text(id()));
-        if (!named.equals(id())) {
-            throw CommandException.usage("the definition is that of " + EscapedText.line(named) + ", not of " + id()
-                    + "; nothing was changed.");
-        }
         Json scaling = (definition.get("scaling").isObject() ? definition : pod.definition()).get("scaling");
-        return client.pods().replace(id(), definition.with("id", named).with("scaling", scaling), force);
+        return client.pods().replace(id(), definition.with("id", id()).with("scaling", scaling), force);
     }
 
     @Override

@@ -24,6 +24,8 @@ import java.util.Map;
  * @param rules all rules of these paths
  */
 record Assumption(List<String> teams, Map<String, List<String>> rules) {
+    static final Assumption NONE = new Assumption(List.of(), Map.of());
+
     private static final String HEADER = "X-Slipway-Assume";
 
     /** @throws ApiError 400 if the header cannot be read */
@@ -33,7 +35,7 @@ record Assumption(List<String> teams, Map<String, List<String>> rules) {
                     .first(HEADER)
                     .map(text -> URLDecoder.decode(text, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8))
                     .map(bytes -> JsonCodec.PLAIN.read(Json.parse(bytes), Assumption.class))
-                    .orElse(new Assumption(List.of(), Map.of()));
+                    .orElse(NONE);
         } catch (IllegalArgumentException e) {
             throw ApiError.badRequest("The header " + HEADER + " is not valid: " + e.getMessage());
         }

@@ -62,6 +62,7 @@ class PolicyReviewTest {
                         new ResultReview(requester.present()),
                         requester,
                         () -> new Judge(policies, TeamsView.EMPTY),
+                        () -> Assumption.NONE,
                         new NameGuard(() -> TeamsView.EMPTY, Set::of, new Metrics()),
                         new DiskQuotas(() -> TeamsView.EMPTY, team -> Optional.empty()),
                         ChangeReview.NONE,

@@ -72,6 +72,7 @@ class PreviewRulesTest {
                             new ResultReview(requester.present()),
                             requester,
                             () -> new Judge(policies, teams),
+                            () -> Assumption.NONE,
                             new NameGuard(() -> teams, Set::of, new Metrics()),
                             new DiskQuotas(() -> teams, team -> Optional.empty()),
                             ChangeReview.NONE,
