@@ -7,10 +7,17 @@ import java.util.stream.Stream;
 /** Which warnings refuse a change of a definition. */
 public enum Strictness {
     NOTHING,
+    /** Only a host or name that another app has. For definitions that their sender cannot correct, as of packages. */
+    TAKEN,
     HARMFUL,
     ALL;
 
     private static final String HEADER = "X-Slipway-Refuse";
+
+    /** Whether it refuses all that would not do what it says. */
+    public boolean refusesHarm() {
+        return compareTo(HARMFUL) >= 0;
+    }
 
     /**
      * What a request asks for.
@@ -22,8 +29,8 @@ public enum Strictness {
                 .map(text -> Stream.of(values())
                         .filter(level -> level.name().equalsIgnoreCase(text))
                         .findFirst()
-                        .orElseThrow(() -> ApiError.badRequest(
-                                "The header " + HEADER + " is '" + text + "'; expected nothing, harmful or all.")))
+                        .orElseThrow(() -> ApiError.badRequest("The header " + HEADER + " is '" + text
+                                + "'; expected nothing, taken, harmful or all.")))
                 .orElse(otherwise);
     }
 }

@@ -166,6 +166,27 @@ class PackageChangesTest {
     }
 
     @Test
+    void aSecondInstallationDoesNotGetTheVirtualIpOfTheFirst() {
+        run(0, "package install spark-connect --app-id @/a");
+        run(0, "package install spark-connect --app-id @/b");
+
+        assertThat(client.apps().get(id + "/a").json().toString()).contains("\"/spark-connect:15002\"");
+        assertThat(client.apps().get(id + "/b").json().toString()).contains("\"" + id + "/b:15002\"");
+        assertThat(run(1, "package install spark-connect --app-id @/c --set service.name=spark-connect"))
+                .contains("is also used by @/a");
+        assertThat(client.apps().find(id + "/c")).isEmpty();
+        run(0, "group remove @ --force --yes --wait");
+    }
+
+    @Test
+    void strictRefusesAPackageWithAWarning() {
+        assertThat(run(2, "package install kafka --app-id @ --strict")).contains("nothing was changed", "login");
+        assertThat(client.apps().find(id)).isEmpty();
+        run(0, "package install pair --app-id @ --strict --wait");
+        run(0, "package update pair --app-id @ --strict --set web.word=b --wait");
+    }
+
+    @Test
     void aFolderWithAPackageThatLacksASecretChangesNothing() throws IOException {
         write(id.substring(1) + "/folder.yaml", """
                 folder: {name: p, path: %1$s}

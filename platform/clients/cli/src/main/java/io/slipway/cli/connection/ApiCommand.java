@@ -15,7 +15,10 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -132,6 +135,14 @@ public abstract class ApiCommand implements Callable<Integer> {
                     transport(), SlipwayClient.DEFAULT_TIMEOUT, new ClusterWarnings(context), context.pause()::pause);
         }
         return client;
+    }
+
+    /** Returns the warnings that the cluster has about a request, without showing them. */
+    protected final List<String> warningsOf(Consumer<SlipwayClient> request) {
+        List<String> warnings = new ArrayList<>();
+        request.accept(
+                new SlipwayClient(transport(), SlipwayClient.DEFAULT_TIMEOUT, warnings::add, context.pause()::pause));
+        return warnings;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.slipway.cli.packages;
 
+import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -12,6 +13,7 @@ import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.OwnPaths;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -59,6 +61,9 @@ final class PackageInstall extends ApiCommand {
     private boolean yes;
 
     @Mixin
+    private final StrictOption strict = new StrictOption();
+
+    @Mixin
     private final WaitOptions waitOptions = new WaitOptions();
 
     PackageInstall(Context context) {
@@ -79,8 +84,9 @@ final class PackageInstall extends ApiCommand {
                             client(), name, () -> client().packages().render(order)));
             return;
         }
+        strict.refuse(() -> PackageErrors.explained(client(), name, () -> allWarnings(order)));
         if (dryRun) {
-            tryOut(order, options);
+            tryOut(order);
             return;
         }
         PackageRemoval packageRemoval = new PackageRemoval(context(), client(), waitOptions.limit());
@@ -89,9 +95,9 @@ final class PackageInstall extends ApiCommand {
         Optional<InstalledApps> started =
                 id.isEmpty() ? Optional.empty() : Optional.of(InstalledApps.read(client(), id));
         List<String> apps = started.map(InstalledApps::apps).orElse(List.of());
-        warn(
+        warn(warnings(
                 options,
-                apps.stream().flatMap(app -> client().apps().find(app).stream()).toList());
+                apps.stream().flatMap(app -> client().apps().find(app).stream()).toList()));
         checkJava(id, apps);
         if (waitOptions.waits()) {
             started.ifPresent(one -> one.await(context(), client(), waitOptions.limit()));
@@ -123,14 +129,10 @@ final class PackageInstall extends ApiCommand {
         installed.get("postInstallNotes").text().ifPresent(terminal()::line);
     }
 
-    private void tryOut(Packages.Installation order, Json options) {
+    private void tryOut(Packages.Installation order) {
         Json plan = PackageErrors.explained(
                 client(), name, () -> client().packages().planInstall(order));
-        Json rendered = plan.get("marathonJson");
-        warn(
-                options,
-                (rendered.get("apps").isArray() ? rendered.get("apps").items() : List.of(rendered))
-                        .stream().map(App::new).toList());
+        warn(warnings(order.options(), plannedApps(plan)));
         if (json()) {
             terminal().json(plan);
         } else {
@@ -180,8 +182,28 @@ final class PackageInstall extends ApiCommand {
         }
     }
 
-    private void warn(Json options, List<App> apps) {
-        OpenPackage.warning(name, options).ifPresent(warning -> context().warn(warning + "."));
+    private static List<App> plannedApps(Json plan) {
+        Json rendered = plan.get("marathonJson");
+        return (rendered.get("apps").isArray() ? rendered.get("apps").items() : List.of(rendered))
+                .stream().map(App::new).toList();
+    }
+
+    private List<String> allWarnings(Packages.Installation order) {
+        List<String> all = new ArrayList<>();
+        List<String> ofCluster = warningsOf(client -> all.addAll(
+                warnings(order.options(), plannedApps(client.packages().planInstall(order)))));
+        all.addAll(ofCluster);
+        return all;
+    }
+
+    private void warn(List<String> warnings) {
+        warnings.forEach(context()::warn);
+    }
+
+    /** Those that the cluster does not give. */
+    private List<String> warnings(Json options, List<App> apps) {
+        List<String> all = new ArrayList<>();
+        OpenPackage.warning(name, options).ifPresent(warning -> all.add(warning + "."));
         List<App> without = apps.stream()
                 .filter(app -> app.json().at("env", "SLIPWAY_TOKEN").isMissing()
                         && app.json().at("env", "SLIPWAY_ACCOUNT_TOKEN").isMissing())
@@ -190,12 +212,13 @@ final class PackageInstall extends ApiCommand {
             String warning = name + " cannot start on this cluster. Its nodes find each other through the API, and with"
                     + " logins tasks only get a token for that with TLS. Set tls-folder on all nodes, or use a cluster"
                     + " without logins. If the package has the option service.account-token, that is enough.";
-            terminal().note("slipway: warning: " + warning);
+            all.add(warning);
         } else if (!apps.isEmpty() && without.size() == apps.size() && lacksAccountToken()) {
             String warning = name + " gets no token for the API, because this cluster has logins but no TLS. Whatever"
                     + " needs the API fails until you set service.account-token; see 'slipway help users'.";
-            context().warn(warning);
+            all.add(warning);
         }
+        return all;
     }
 
     private boolean givesNoTokens() {

@@ -1,5 +1,6 @@
 package io.slipway.cli.packages;
 
+import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -64,6 +65,9 @@ final class PackageUpdate extends ApiCommand {
     private boolean dryRun;
 
     @Mixin
+    private final StrictOption strict = new StrictOption();
+
+    @Mixin
     private final WaitOptions waitOptions = new WaitOptions();
 
     PackageUpdate(Context context) {
@@ -122,6 +126,7 @@ final class PackageUpdate extends ApiCommand {
     private Json update(InstalledPackage installed) {
         String target = given.none() && version.isEmpty() && !replace ? newest(installed) : version;
         Packages.Update update = new Packages.Update(installed.appId(), target, given.read(context()), replace);
+        strict.refuse(() -> warningsOf(client -> client.packages().planUpdate(update, resetInstances)));
         return dryRun
                 ? client().packages().planUpdate(update, resetInstances)
                 : client().packages().update(update, resetInstances);

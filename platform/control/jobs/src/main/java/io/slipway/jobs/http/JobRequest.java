@@ -54,7 +54,7 @@ final class JobRequest {
 
     /** The job if the request asks to be refused for an image that is new to it. The request stays unread. */
     Optional<Job> withNewImage(@Nullable JobEntry before) {
-        if (strictness == Strictness.NOTHING) {
+        if (!strictness.refusesHarm()) {
             return Optional.empty();
         }
         Job job = new JobRequest(this).job(before, true).job();
@@ -102,7 +102,7 @@ final class JobRequest {
      * its definition do not hold up a change of its schedules.
      */
     void refuseMistakes(@Nullable Job before, JobJson.Read read, Predicate<String> hasSecret) {
-        if (strictness == Strictness.NOTHING
+        if (!strictness.refusesHarm()
                 || (strictness == Strictness.HARMFUL && read.job().equals(before))) {
             return;
         }

@@ -214,7 +214,34 @@ final class PackageApi {
 
     private CompletableFuture<Created> create(
             Caller caller, Requested requested, InstallRequest request, boolean dryRun) {
-        return connected(requested.order(request, caller), caller)
+        Rendering.Order order = requested.order(request, caller);
+        return create(caller, requested, order, dryRun)
+                .exceptionallyCompose(failure -> namedByItsId(order)
+                        .filter(any -> Services.isInvalid(failure))
+                        .map(named -> create(caller, requested, named, dryRun))
+                        .orElseGet(() -> CompletableFuture.failedFuture(failure)));
+    }
+
+    /** For a second installation, whose default name belongs to the first. Empty if the user has chosen a name. */
+    private static Optional<Rendering.Order> namedByItsId(Rendering.Order order) {
+        String id = order.appId();
+        ObjectNode options =
+                Objects.requireNonNullElseGet(order.options(), JSON::objectNode).deepCopy();
+        boolean hasName = order.definition()
+                .config()
+                .filter(config ->
+                        config.at("/properties/service/properties/name").isObject())
+                .isPresent();
+        if (id == null || !hasName || !options.at("/service/name").isMissingNode()) {
+            return Optional.empty();
+        }
+        options.withObjectProperty("service").put("name", id.replaceFirst("^/", ""));
+        return Optional.of(new Rendering.Order(order.definition(), order.sourceUri(), options, id));
+    }
+
+    private CompletableFuture<Created> create(
+            Caller caller, Requested requested, Rendering.Order given, boolean dryRun) {
+        return connected(given, caller)
                 .thenComposeAsync(
                         order -> {
                             ObjectNode rendered = requested.render(order);

@@ -27,7 +27,7 @@ public record Caller(String authorization, Sight sight, Consumer<String> warning
     }
 
     Headers headers() {
-        Headers headers = Headers.of("Accept", "application/json");
+        Headers headers = Headers.of("Accept", "application/json", "X-Slipway-Refuse", "taken");
         return authorization.isEmpty() ? headers : headers.with("Authorization", authorization);
     }
 }

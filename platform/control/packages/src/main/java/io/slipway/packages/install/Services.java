@@ -39,6 +39,11 @@ public final class Services {
                 });
     }
 
+    /** Whether {@link #install} has failed because the scheduler does not accept the definition. */
+    public static boolean isInvalid(Throwable failure) {
+        return Upstream.statusOf(failure) == 422;
+    }
+
     /** All installed packages, sorted by name and id. Fails with a {@link CosmosException}. */
     public CompletableFuture<List<Installed>> list(Caller caller) {
         return marathon.get(caller, "/v2/apps?label=" + PackageLabels.NAME)

@@ -148,7 +148,7 @@ final class ReleaseRoutes {
     /** Only a dry run can ask for less than the default. */
     private static Strictness level(Call call) {
         Strictness asked = call.refuses(Strictness.HARMFUL);
-        return asked == Strictness.NOTHING && !call.flag("dryRun", false) ? Strictness.HARMFUL : asked;
+        return !asked.refusesHarm() && !call.flag("dryRun", false) ? Strictness.HARMFUL : asked;
     }
 
     private static ReleaseRequest.Choices choices(Call call) {

@@ -11,6 +11,7 @@ import io.slipway.runtime.codes.WarningCode;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -78,6 +79,10 @@ public record Checks(
     private boolean refuses(Warning warning, SchedulerCore core, Group after) {
         return switch (level) {
             case NOTHING -> false;
+            case TAKEN ->
+                warning.isHarmful()
+                        && (warning.code() == WarningCode.HOST_TAKEN || warning.code() == WarningCode.NAME_TAKEN)
+                        && !keepsLabel(warning, core, after);
             case HARMFUL -> warning.isHarmful() && !isOld(warning, core, after);
             case ALL -> warning.isHarmful() || warning.code() != WarningCode.HOST_TAKEN; // a move that was asked for
         };
@@ -100,6 +105,15 @@ public record Checks(
                 core.runSpec(id).filter(next::hasSameConfigAs).isPresent();
             default -> core.trees().versions(id).stream().anyMatch(next::hasSameConfigAs);
         };
+    }
+
+    /** Whether the warning is about a label that the app has already. */
+    private static boolean keepsLabel(Warning warning, SchedulerCore core, Group after) {
+        PathId id = PathId.absolute(warning.app());
+        String label = warning.harmfulField().replaceFirst("^/labels/", "");
+        Optional<String> had = core.runSpec(id).map(app -> app.labels().get(label));
+        return had.isPresent()
+                && had.equals(after.runSpec(id).map(app -> app.labels().get(label)));
     }
 
     private Violation violation(Warning warning) {

@@ -120,6 +120,8 @@ public final class Deployer {
                     .toList();
             checks = checks.and(new HostCheck(core.root(), target, relabelled, surroundings.edges())
                     .warnings(options.review(), false));
+        }
+        if (checks.level().refusesHarm()) {
             checks = checks.and(new NewImages(core, surroundings)
                     .warnings(
                             scope.named().stream()
@@ -188,7 +190,7 @@ public final class Deployer {
                         Warning.all(WarningCode.DATA, ofData).stream(),
                         Remarks.on(named, core.root(), index).stream(),
                         named.stream()
-                                .filter(id -> checks.level() != Strictness.NOTHING)
+                                .filter(id -> checks.level().refusesHarm())
                                 .sorted()
                                 .flatMap(id -> after.runSpec(id).stream())
                                 .flatMap(spec -> Remarks.onSecrets(spec, surroundings.hasSecret())))
