@@ -14,7 +14,7 @@
   facts:
     - '^\+ (exit: 2|err: slipway: nothing was deleted)'
     - '^- (exit: 0|out: |err: slipway: (warning: |the secret .* is needed))'
-    - '^\+ (effect: |apps\[)'
+    - '^\+ (effect: |apps\[)|^[-+] apps/length'
   changelog: Without a terminal, no data, secret or node is deleted without `--yes`
 - cli: [old, new]
   examples: "job add m .*--cron '0 3 13 "
@@ -24,3 +24,7 @@
   examples: 'app add unknown-parameter\.json'
   facts: ['^[-+] ']
   changelog: A definition that would not do what it says is refused
+- cli: [new]
+  examples: '^slipway audit'
+  facts: ['^[-+] out: TIME admin # done PUT /v#/apps/']
+  changelog: The audit log says what was done to what

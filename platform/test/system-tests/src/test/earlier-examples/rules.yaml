@@ -139,6 +139,7 @@ scenes:
   - { examples: release wait, before: &holding [app /shop/cart, until deployed, held_release], settled: *held, exitCode: 5 }
   - { examples: slipway release, before: *holding, settled: *held }
   - { examples: '--until-hold', before: [app /shop/cart, until deployed], settled: *held }
+  - { examples: 'broken\.yaml.*--auto-rollback', before: [app /hello], exitCode: 4 }
   - { examples: broken\.yaml, before: [app /hello] }
   - { examples: 'slipway (app (?!log hello)|group|deploy )', before: [app /shop/cart] }
   - { examples: pod add, before: [pod_json /shop/cart >cart.json] }
@@ -188,6 +189,7 @@ scenes:
   - { examples: slipway volume, before: [app_with_volume /shop/db, until deployed], settled: *healthy }
   - { examples: team create, before: [accounts ann bob eve, no_teams], effect: slipway team list --json }
   - { examples: '--for ci:', before: [no_teams, slipway team create shop --account deploy] }
+  - { examples: team update store --host, before: [no_teams, slipway team create shop], effect: slipway team list --json }
   - { examples: team share store, before: [no_teams, slipway team create shop --host www.example.com, slipway team create bank] }
   - examples: slipway team
     before:

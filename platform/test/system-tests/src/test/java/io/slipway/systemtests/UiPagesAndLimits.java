@@ -269,12 +269,12 @@ abstract class UiPagesAndLimits extends UiPart {
         }
         ui.open("/ui/service/odd/-/edit");
         ui.page().getByText("Environment").click();
+        ui.fill("Search Labels", "label-9999");
+        ui.fill("label-9999", text);
         ui.sees("is '" + text + "', so edge does not serve it");
         ui.fill("Search Labels", "HAPROXY");
         ui.fill("HAPROXY_GROUP", "external");
         ui.fill("HAPROXY_0_VHOST", "odd.test");
-        ui.fill("Search Labels", "label-9999");
-        ui.fill("label-9999", text);
         ui.sees("It is valid");
         ui.click("Deploy");
         ui.sees("and 9,991 more");

@@ -225,7 +225,7 @@ const Details = ({ team, source }) => html`
     <${Facts} of=${[
     ['Description', team.description],
     ['Path', html`<a href=${links.group(team.path)}>${team.path}</a>, with ${workloads(team)}`],
-    ['Unix user', `${team.unixUser.name} (${team.unixUser.uid})`],
+    ['Unix user', team.unixUser && `${team.unixUser.name} (${team.unixUser.uid})`], // none while the team is removed
     ['Pool', html`<${Folded} text=${poolOf(team)} />`],
     ['Hosts for receivers', team.receiverHosts?.join(', ')],
     ['Secrets', html`<${Folded} text=${team.secrets.join(', ') || 'None'} />`],
