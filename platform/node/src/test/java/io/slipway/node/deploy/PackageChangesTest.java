@@ -179,6 +179,17 @@ class PackageChangesTest {
     }
 
     @Test
+    void aSecretMayBeOneThatAPackageCreates() {
+        run(0, "package install kafka-connect --dry-run --set service.name=" + id.substring(1) + "/connect");
+        String agents = "package install jenkins-agents --dry-run --set controller.app=@/ci --set controller.token="
+                + id.substring(1) + "/ci/pool-token";
+        assertThat(run(1, agents)).contains("no secret");
+
+        run(0, "package install pair --app-id @/ci --set web.cpus=5000");
+        run(0, agents);
+    }
+
+    @Test
     void strictRefusesAPackageWithAWarning() {
         assertThat(run(2, "package install kafka --app-id @ --strict")).contains("nothing was changed", "login");
         assertThat(client.apps().find(id)).isEmpty();

@@ -106,7 +106,8 @@ class AirGapSystemTest {
         Path spec = Files.writeString(
                 folder.resolve("early.json"),
                 "{\"id\":\"early\",\"container\":{\"docker\":{\"image\":\"web\"}},\"mem\":32}");
-        cli("app", "add", spec.toString());
+        assertThat(fleet.cli("app", "add", spec.toString()).err()).contains("has no container engine");
+        fleet.frontDoor(fleet.awaitLeader()).send("POST", "/v2/apps", Files.readString(spec));
         Slipway.await(
                 "the reason",
                 SOON,

@@ -165,7 +165,7 @@ class ShopSystemTest {
 
     private void canaries() throws IOException {
         api().withObject("/labels").put("HAPROXY_1_BALANCE", "least-conn");
-        assertThat(release("typo", ROLLED_BACK, "--strategy=canary")).contains("HAPROXY_1_BALANCE is 'least-conn'");
+        assertThat(release("typo", 2, "--strategy=canary")).contains("HAPROXY_1_BALANCE: is 'least-conn'");
 
         api().withObject("/labels").put("HAPROXY_1_BALANCE", "leastconn");
         release("third", 0, "--strategy=canary", "--steps=50:3s", "--keep-old=0", "--commit=abcdef1");

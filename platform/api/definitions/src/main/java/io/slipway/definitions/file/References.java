@@ -20,6 +20,13 @@ public final class References {
                 .flatMap(secret -> secret.get("source").text().stream());
     }
 
+    /** Of an app, only those that its tasks get as variables or files. */
+    public static Stream<String> secretsOfTasks(Json app) {
+        return Stream.concat(app.get("env").fields().values().stream(), app.at("container", "volumes").items().stream())
+                .flatMap(use -> use.get("secret").text().stream())
+                .flatMap(name -> app.at("secrets", name, "source").text().stream());
+    }
+
     /** Their names with their tags. */
     public static Stream<String> images(Json definition) {
         return Stream.concat(

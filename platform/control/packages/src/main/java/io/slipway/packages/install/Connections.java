@@ -3,10 +3,13 @@ package io.slipway.packages.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.cosmosapi.CosmosError;
+import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.http.HttpTransport;
 import io.slipway.packages.options.Dependency;
 import io.slipway.packages.render.Rendering;
+import io.slipway.runtime.codes.Warning;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -55,13 +58,36 @@ public final class Connections {
      * @param wasOpen whether it is installed without a login
      */
     public CompletableFuture<Void> prepareLogin(Caller caller, ObjectNode rendered, boolean wasOpen, boolean dryRun) {
-        logins.requireSecrets(rendered);
-        CompletableFuture<Void> provided =
-                dryRun ? CompletableFuture.completedFuture(null) : logins.provide(caller, rendered);
+        CompletableFuture<Void> provided = requireSecrets(caller, rendered)
+                .thenCompose(
+                        done -> dryRun ? CompletableFuture.completedFuture(null) : logins.provide(caller, rendered));
         return Logins.isRequired(rendered)
                 ? provided.thenCompose(done -> around(caller, Rendering.id(rendered), Stream.empty()))
                         .thenAccept(around -> around.checkClients(rendered, wasOpen))
                 : provided;
+    }
+
+    /** Another package that is still starting may create a secret below its id, as Jenkins does for its agents. */
+    private CompletableFuture<Void> requireSecrets(Caller caller, ObjectNode rendered) {
+        List<String> missing = logins.missing(rendered);
+        if (missing.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        String id = Rendering.id(rendered);
+        return services.list(caller).thenAccept(installed -> {
+            List<String> starting = installed.stream()
+                    .filter(other -> !other.id().equals(id))
+                    .filter(other -> other.apps().stream()
+                            .anyMatch(app -> !app.path("deployments").isEmpty()))
+                    .map(other -> other.id().substring(1) + "/")
+                    .toList();
+            for (String path : missing) {
+                if (starting.stream().noneMatch(path::startsWith)) {
+                    throw new CosmosException(CosmosError.of(
+                            "SecretMissing", Warning.secretMissing(id, path).message()));
+                }
+            }
+        });
     }
 
     private static List<Dependency> dependencies(PackageDefinition definition) {

@@ -7,7 +7,6 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.http.HttpTransport;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.packages.render.Rendering;
-import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.id.Ids;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,20 +52,19 @@ public final class Logins {
         return app.path("secrets").path(name).path("source").asText();
     }
 
-    /** @throws CosmosException if a rendered app or group names a secret that does not exist and is not provided */
-    void requireSecrets(JsonNode rendered) {
+    /**
+     * The paths of the secrets without which the tasks of a rendered app or group cannot start, and that neither exist
+     * nor are provided. A secret that no task gets may be one that the package's program creates.
+     */
+    List<String> missing(JsonNode rendered) {
         String id = Rendering.id(rendered);
         boolean provides = rendered.findValue(ServiceLabels.PASSWORD) != null;
         List<String> provided = provides ? List.of(id + "/password", id + "/password-hash") : List.of();
-        rendered.findValues("secrets").stream()
-                .flatMap(JsonNode::valueStream)
-                .map(secret -> secret.path("source").asText().replaceFirst("^/", ""))
+        return rendered.findParents("secrets").stream()
+                .flatMap(app -> app.findValuesAsText("secret").stream().map(name -> source(app, name)))
+                .map(path -> path.replaceFirst("^/", ""))
                 .filter(path -> !path.isEmpty() && !provided.contains("/" + path) && !exists.test(path))
-                .findFirst()
-                .ifPresent(path -> {
-                    throw new CosmosException(CosmosError.of(
-                            "SecretMissing", Warning.secretMissing(id, path).message()));
-                });
+                .toList();
     }
 
     /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */

@@ -257,7 +257,7 @@ public final class Cluster {
         }
     }
 
-    /** The same for a package, which makes only its own password. */
+    /** The same for a package, whose tasks have to start before they can make more than its password. */
     void requireSecretOfPackage(Declared object, String written) {
         String path = written.replaceFirst("^/", "");
         boolean own = Source.isWithin("/" + path, object.id());

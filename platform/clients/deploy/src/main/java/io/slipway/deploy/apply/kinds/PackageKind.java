@@ -141,7 +141,7 @@ final class PackageKind extends ObjectKind {
         Json rendered = rendered(step);
         Step change = step;
         workloads(step).stream()
-                .flatMap(References::secrets)
+                .flatMap(References::secretsOfTasks)
                 .forEach(path -> cluster.requireSecretOfPackage(object, path));
         cluster.checkPolicies(object, () -> {
             Object unused = change.action() == Step.Action.CREATE
