@@ -227,14 +227,18 @@ class RegistrySystemTest {
 
     private void aLaterTeamStartsNoImageOfAnEarlierOne() throws IOException {
         push("bank-ci", "bank/web:old");
-        String deploy = "deploy --max-failures 1 -f " + app("/bank/web") + " --var image=" + registry + "/bank/web:old";
-        cli("bank-ci", deploy);
+        String deploy = "deploy --max-failures 1 -f " + app("/bank/web") + " --var image=";
+        cli("bank-ci", deploy + registry + "/bank/web:old");
+        String byDigest = cli("bank-ci", "app image /bank/web").out().strip();
         cli("bank-ci", "app remove /bank/web --wait");
         Slipway.Outcome removed = cli("admin", "team remove bank");
         assertThat(removed.out() + removed.err()).contains("Its images stay in /registry");
         cli("admin", "team create bank --developer bank-ci");
 
-        Slipway.Outcome refused = attempt("bank-ci", deploy);
+        Slipway.Outcome unresolved = attempt("bank-ci", deploy + registry + "/bank/web:old");
+        assertThat(unresolved.exitCode()).isEqualTo(2);
+        assertThat(unresolved.err()).contains("cannot be resolved", "manifest unknown");
+        Slipway.Outcome refused = attempt("bank-ci", deploy + byDigest);
         assertThat(refused.exitCode()).as("although the agent has a copy").isEqualTo(1);
         assertThat(refused.out() + refused.err()).contains("manifest unknown");
         cli("bank-ci", "app remove /bank/web --force --wait");
