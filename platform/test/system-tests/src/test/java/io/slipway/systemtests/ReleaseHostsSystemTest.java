@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -100,9 +101,11 @@ class ReleaseHostsSystemTest {
     private Set<String> underLoad(Callable<?> steps) throws Exception {
         Set<String> answers = ConcurrentHashMap.newKeySet();
         ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
-        var unused = load.scheduleWithFixedDelay(() -> answers.add(get()), 0, 100, TimeUnit.MILLISECONDS);
+        Future<?> client = load.scheduleWithFixedDelay(() -> answers.add(get()), 0, 100, TimeUnit.MILLISECONDS);
         try {
             steps.call();
+            load.submit(() -> answers.add(get())).get(); // after the request that is open, which may hang
+            assertThat(client).isNotDone();
             return Set.copyOf(answers);
         } finally {
             load.shutdown();

@@ -35,9 +35,15 @@ public record RoutePlanner(
         List<Routes.Refused> refused = new ArrayList<>();
         Map<String, List<Wish>> wishes = new LinkedHashMap<>();
         Map<String, Wish> firstOfPort = new HashMap<>();
+        Set<String> withdrawn = new HashSet<>();
         for (App app : apps) {
+            withdrawn.remove(app.id());
             try {
-                for (Wish wish : wishes(app, grants)) {
+                List<Wish> own = wishes(app, grants);
+                if (own.isEmpty() && app.tasks().stream().anyMatch(task -> serves(task, before.served()))) {
+                    withdrawn.add(app.id());
+                }
+                for (Wish wish : own) {
                     Wish first = firstOfPort.computeIfAbsent(wish.labels().backendName(), any -> wish);
                     // In a deployment group, the labels of the first app count.
                     Wish leading = first.labels().app().id().equals(app.id()) ? wish : first;
@@ -55,7 +61,7 @@ public record RoutePlanner(
             }
         }
         List<List<Wish>> all = List.copyOf(wishes.values());
-        Set<String> superseded = superseded(all, before.served());
+        Set<String> superseded = superseded(all, withdrawn, before.served());
         Claims claims = new Claims(
                 before.owners(),
                 all.stream()
@@ -89,10 +95,14 @@ public record RoutePlanner(
 
     private record Planned(Route route, boolean serves) {}
 
-    /** The routes that no longer serve, while a later version of their app does. Other apps can have their hosts. */
-    private static Set<String> superseded(List<List<Wish>> routes, Set<String> servedBefore) {
+    /**
+     * The routes that no longer serve, while a later version of their app does. Other apps can have their hosts.
+     *
+     * @param withdrawn the apps whose last version serves, and asks for no route
+     */
+    private static Set<String> superseded(List<List<Wish>> routes, Set<String> withdrawn, Set<String> servedBefore) {
         Set<String> found = new HashSet<>();
-        Set<String> replaced = new HashSet<>();
+        Set<String> replaced = new HashSet<>(withdrawn);
         for (int i = routes.size() - 1; i >= 0; i--) {
             Wish first = routes.get(i).get(0);
             if (serves(routes.get(i), servedBefore)) {

@@ -143,6 +143,20 @@ class RoutePlannerTest {
     }
 
     @Test
+    void soItDoesIfTheNextVersionHasNoRouteAtAll() {
+        String host = "0_PORT=0;0_VHOST=shop.example";
+        App old = app("/web", 1000, host, "READY");
+        App heir = app("/heir", 2000, host, "READY");
+        App stopping = app("/web", 1000, host, "STOPPING");
+        Routes waiting = plan(plan(NONE, old), heir, stopping, app("/web", 3000, "0_ENABLED=false", "STARTING"));
+        assertThat(waiting.owners()).containsEntry("shop.example", "/web");
+
+        Routes moved = plan(waiting, heir, stopping, app("/web", 3000, "0_ENABLED=false", "READY"));
+
+        assertThat(moved.owners()).containsEntry("shop.example", "/heir");
+    }
+
+    @Test
     void aDeploymentGroupSharesItsRouteWithinItsFolder() {
         String labels = "DEPLOYMENT_GROUP=web;APP_ID=/web;0_PORT=9000";
         Routes routes = plan(
