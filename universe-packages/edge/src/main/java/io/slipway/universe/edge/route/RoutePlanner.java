@@ -40,7 +40,7 @@ public record RoutePlanner(
             withdrawn.remove(app.id());
             try {
                 List<Wish> own = wishes(app, grants);
-                if (own.isEmpty() && app.tasks().stream().anyMatch(task -> serves(task, before.served()))) {
+                if (own.isEmpty() && serves(app, before.served())) {
                     withdrawn.add(app.id());
                 }
                 for (Wish wish : own) {
@@ -51,12 +51,7 @@ public record RoutePlanner(
                             .add(wish);
                 }
             } catch (IllegalArgumentException e) {
-                boolean several =
-                        apps.stream().filter(one -> one.id().equals(app.id())).count() > 1;
-                problems.put(
-                        (several ? "the version " + app.configuredAt() + " of " : "") + app.id() + " is left out: "
-                                + e.getMessage(),
-                        new Fault(FaultCode.LABELS_INVALID, app.id()));
+                problems.put(leftOut(app, apps) + e.getMessage(), new Fault(FaultCode.LABELS_INVALID, app.id()));
                 refused.add(new Routes.Refused(app.id(), app.configuredAt(), String.valueOf(e.getMessage())));
             }
         }
@@ -93,6 +88,11 @@ public record RoutePlanner(
                 routes, Map.copyOf(problems), claims.owners(), claims.contested(), served, refused, appsOf(wishes));
     }
 
+    private static String leftOut(App app, List<App> apps) {
+        boolean several = apps.stream().filter(one -> one.id().equals(app.id())).count() > 1;
+        return (several ? "the version " + app.configuredAt() + " of " : "") + app.id() + " is left out: ";
+    }
+
     private record Planned(Route route, boolean serves) {}
 
     /**
@@ -115,9 +115,11 @@ public record RoutePlanner(
     }
 
     private static boolean serves(List<Wish> route, Set<String> servedBefore) {
-        return route.stream()
-                .flatMap(wish -> wish.labels().app().tasks().stream())
-                .anyMatch(task -> serves(task, servedBefore));
+        return route.stream().anyMatch(wish -> serves(wish.labels().app(), servedBefore));
+    }
+
+    private static boolean serves(App version, Set<String> servedBefore) {
+        return version.tasks().stream().anyMatch(task -> serves(task, servedBefore));
     }
 
     /** While one version serves, the labels of the others have no effect. Later versions keep their claims. */
