@@ -3,13 +3,13 @@
 #   MVNW_REPOURL  a Maven repository to take it from instead of Maven Central (behind a firewall)
 #   MVNW_FORCE    any value: do not use the Maven on the PATH
 set -eu
-version=3.9.12
-sha512=0ef0d074761a55e7b982fd7f2cd6ea2da028289c73156ebd488c0513efbff8a64ac5bc0c11c3b8bbced930ce15238ecef344b0e065ae54f7cdca8c86cf39e736
+version=3.10.3
+sha512=008350813d96c3c8acfb9aab794f4ee6604d6834a48b313201a4dbd37836b65b1a116dd1f70a6352155fd9cde0296574beb00ee74e9d3484ecd233932d298fe9
 here=$(cd "$(dirname "$0")" && pwd)
 
-new_enough() { # at least 3.8.7
+new_enough() { # at least 3.10
   mvn --version 2>/dev/null | awk '
-    /Apache Maven [0-9]/ { split($3, v, "."); ok = v[1] > 3 || v[1] == 3 && (v[2] > 8 || v[2] == 8 && v[3] + 0 >= 7) }
+    /Apache Maven [0-9]/ { split($3, v, "."); ok = v[1] > 3 || v[1] == 3 && v[2] >= 10 }
     END { exit !ok }'
 }
 
@@ -27,7 +27,7 @@ if [ ! -x "$home/bin/mvn" ]; then
   java=$jdk/bin/java
   jar=$jdk/bin/jar
   if [ -z "$jdk" ] || [ ! -x "$jar" ]; then
-    echo "mvnw: there is no JDK in ${jdk:-the PATH}. Set JAVA_HOME to the folder of a JDK 17 or newer." >&2
+    echo "mvnw: there is no JDK in ${jdk:-the PATH}. Set JAVA_HOME to the folder of a JDK." >&2
     exit 1
   fi
   work=$dists/.$version.$$
@@ -36,7 +36,7 @@ if [ ! -x "$home/bin/mvn" ]; then
   echo "Downloading Maven $version" >&2
   if ! "$java" "$here/.mvn/wrapper/Download.java" "$url" "$work/maven.zip" "$sha512" >&2; then
     echo "mvnw: Maven $version could not be downloaded from $url." >&2
-    echo "Install Maven 3.8.7 or newer, or set MVNW_REPOURL to a Maven repository that you can reach." >&2
+    echo "Install Maven 3.10 or newer, or set MVNW_REPOURL to a Maven repository that you can reach." >&2
     exit 1
   fi
   (cd "$work" && "$jar" xf maven.zip)

@@ -100,7 +100,10 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- One fixed time stamp for every archive: the same sources give the same bytes. -->
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
+        <maven.compiler.testRelease>25</maven.compiler.testRelease>
+        <!-- For the programs of packages and their libraries, which run on the Java of Cassandra 5.0, Spark and Hudson. -->
+        <packages.java>17</packages.java>
         <!-- Tests of whole programs run through `./slipway test`. -->
         <excludedGroups>system</excludedGroups>
         <version.errorprone>2.42.0</version.errorprone>
@@ -776,10 +779,10 @@
                         <configuration>
                             <rules>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                                 <dependencyConvergence />
                                 <banDuplicatePomDependencyVersions />

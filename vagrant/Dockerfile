@@ -1,7 +1,7 @@
 # A machine for the docker provider: Debian with systemd as its first process, sshd and a JDK.
-ARG BASE=debian:bookworm
+ARG BASE=debian:trixie
 FROM ${BASE}
-RUN for package in systemd-sysv openssh-server sudo iproute2 procps dbus openjdk-17-jre-headless; do \
+RUN for package in systemd-sysv openssh-server sudo iproute2 procps dbus openjdk-25-jre-headless; do \
       dpkg-query -W "$package" >/dev/null 2>&1 || missing="$missing $package"; \
     done; \
     if [ -n "${missing:-}" ]; then \

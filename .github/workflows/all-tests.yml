@@ -15,13 +15,11 @@ jobs:
       fail-fast: false
       matrix:
         part: [unit, simulation, system, services, jenkins, installer]
-        java: [17, 25]
     uses: ./.github/workflows/debian.yml
     with:
-      name: ${{ matrix.part }}-${{ matrix.java }}
+      name: ${{ matrix.part }}
       command: .ci/install && ./slipway test --long --only ${{ matrix.part }}
       minutes: 350
-      java: ${{ matrix.java }}
 
   lint:
     uses: ./.github/workflows/debian.yml
@@ -37,6 +35,10 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - run: env -u CI ./slipway test --only unit,simulation --coverage
       - uses: actions/upload-artifact@v7
         with:

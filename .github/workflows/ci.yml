@@ -43,12 +43,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {os: macos-15, java: 21}
-          - {os: macos-15, java: 25}
-          - {os: ubuntu-24.04-arm, java: 21}
-          - {os: ubuntu-24.04, java: 21}
-          - {os: ubuntu-24.04, java: 25}
+        os: [macos-15, ubuntu-24.04-arm, ubuntu-24.04]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -59,12 +54,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: env -u CI ./slipway test # tests that need root are skipped here
       - run: env -u CI ./slipway test --test PipelineSystemTest
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: logs-${{ matrix.os }}-${{ matrix.java }}
+          name: logs-${{ matrix.os }}
           path: target/tests/*.log

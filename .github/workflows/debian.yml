@@ -6,7 +6,6 @@ on:
       name: {type: string, required: true}
       command: {type: string, required: true}
       minutes: {type: number, required: true}
-      java: {type: number, default: 17}
       since: {type: string, default: ""}
 
 permissions:
@@ -22,7 +21,7 @@ jobs:
       image: debian:12
       options: --privileged --cgroupns=host --init --shm-size=1g --volume /tmp
     steps:
-      - name: Install Git and a JDK
+      - name: Install Git, and the Java of Cassandra
         run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends ca-certificates git openjdk-17-jdk-headless
@@ -42,11 +41,13 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - if: inputs.java != 17
-        uses: actions/setup-java@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ inputs.java }}
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: ${{ inputs.command }}
         env:
           CI_SINCE: ${{ inputs.since }}

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq minisign
       - run: ./slipway dist --packages --jre --output target/release
       # A step of its own, so that the key is not in the environment of the build and its plugins.

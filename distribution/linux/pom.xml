@@ -102,7 +102,7 @@
                             <skipSigning>true</skipSigning>
                             <requires>
                                 <require>
-                                    <name>(java-17-headless or java-21-headless or java-25-headless)</name>
+                                    <name>(java-25-headless or jre-25-headless)</name>
                                 </require>
                                 <require>findutils</require>
                                 <require>gzip</require>

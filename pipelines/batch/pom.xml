@@ -11,6 +11,7 @@
     <description>Reads and counts the points of the time-series pipeline with Spark</description>
 
     <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
         <version.spark>4.2.0</version.spark>
     </properties>
     <dependencyManagement>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>pipeline-timeseries</artifactId>
     <description>Kafka to Cassandra to a chart</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-cassandra</artifactId>
     <description>Starts a Cassandra node as a task</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-edge</artifactId>
     <description>Runs HAProxy, configured from the labels of apps</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -10,6 +10,9 @@
     <artifactId>package-kafka-connect</artifactId>
     <description>Starts a worker of Kafka Connect as a task</description>
 
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

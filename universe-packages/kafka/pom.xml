@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-kafka</artifactId>
     <description>Starts a Kafka node as a task</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

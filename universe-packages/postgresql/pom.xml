@@ -10,6 +10,9 @@
     <artifactId>package-postgresql</artifactId>
     <description>Starts a PostgreSQL node as a task</description>
 
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-registry</artifactId>
     <description>Runs the Distribution registry, with rights by team and retention</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-client</artifactId>
     <description>A typed client of the front door</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>

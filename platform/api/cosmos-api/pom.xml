@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-cosmos-api</artifactId>
     <description>Cosmos requests, responses, media types</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

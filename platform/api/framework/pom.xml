@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-framework</artifactId>
     <description>The connection of a framework to the master</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-marathon-api</artifactId>
     <description>Marathon v2 records, JSON, validation</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>

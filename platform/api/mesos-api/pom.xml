@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-mesos-api</artifactId>
     <description>Mesos v1 messages and the agent protocol</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>

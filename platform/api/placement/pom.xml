@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-placement</artifactId>
     <description>Chooses agents for waiting instances</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>

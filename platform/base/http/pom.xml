@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-http</artifactId>
     <description>HTTP server, client and loopback transport</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>

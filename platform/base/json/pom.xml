@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-json</artifactId>
     <description>Reads and writes JSON</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

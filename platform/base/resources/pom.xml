@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-resources</artifactId>
     <description>Resource quantities, port ranges and their arithmetic</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>slipway-runtime</artifactId>
     <description>Time, event loops, ids, configuration, metrics</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

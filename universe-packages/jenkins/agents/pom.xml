@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-jenkins</artifactId>
     <description>Gives the builds of Jenkins agents of the cluster while they need them</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -10,6 +10,7 @@
     <artifactId>package-jenkins-controller</artifactId>
     <description>Starts a Jenkins controller as a task, with a home that stays</description>
     <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
         <!-- Hudson needs the servlet API of its time; these are beside it at run time, as the package's lock names them. -->
         <version.jetty.hudson>9.4.57.v20241219</version.jetty.hudson>
     </properties>

@@ -10,6 +10,9 @@
     <artifactId>package-discovery</artifactId>
     <description>Lets programs of packages find other apps and be checked themselves</description>
     <!-- Every task of a package carries this closure: it holds what a GET needs, no server and no metrics. -->
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

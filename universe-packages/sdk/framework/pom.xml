@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-framework</artifactId>
     <description>The framework of a package: offers, tasks, state and a view of the cluster</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

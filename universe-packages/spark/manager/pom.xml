@@ -11,6 +11,7 @@
     <description>Lets Spark drivers run their executors on a cluster of Slipway</description>
 
     <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
         <version.spark>4.2.0</version.spark>
     </properties>
     <dependencyManagement>

@@ -9,6 +9,9 @@
     </parent>
     <artifactId>package-spark</artifactId>
     <description>Runs Spark drivers and executors as tasks of the cluster</description>
+    <properties>
+        <maven.compiler.release>${packages.java}</maven.compiler.release>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

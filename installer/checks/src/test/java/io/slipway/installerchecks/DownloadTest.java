@@ -147,7 +147,7 @@ class DownloadTest {
                 .orFail();
 
         assertThat(said)
-                .contains("slipway " + VERSION, "slipway.1.gz", "java-21-headless or java-25-headless) is needed");
+                .contains("slipway " + VERSION, "slipway.1.gz", "java-25-headless or jre-25-headless) is needed");
     }
 
     @Test

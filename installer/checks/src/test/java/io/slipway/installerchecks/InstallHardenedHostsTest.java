@@ -116,7 +116,7 @@ class InstallHardenedHostsTest {
         String rows = second.root(ROWS);
 
         Commands.Outcome patched =
-                install("patch --reboot --run 'mv /usr/lib/jvm/java-21-openjdk-* /usr/lib/jvm/java-21-later'");
+                install("patch --reboot --run 'mv /usr/lib/jvm/java-25-openjdk-* /usr/lib/jvm/java-25-later'");
 
         assertThat(patched.exitCode()).as(patched.said()).isZero();
         for (TestHost host : hosts) {

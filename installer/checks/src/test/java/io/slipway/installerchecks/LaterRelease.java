@@ -79,7 +79,7 @@ final class LaterRelease {
         }
         Files.createDirectories(classes);
         List<String> words = List.of(
-                "--release", "17", "-proc:none", "-nowarn", "-cp", jars, "-d", classes.toString(), source.toString());
+                "--release", "25", "-proc:none", "-nowarn", "-cp", jars, "-d", classes.toString(), source.toString());
         int code = ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new));
         if (code != 0) {
             throw new AssertionError("the changed class does not compile");

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * folder, under the hash of its script. Without the cache it is created again.
  */
 enum RootFileSystem {
-    /** With Java 17. */
+    /** With its own Java 17, and a copy of the JDK that runs the tests. */
     DEBIAN_12("bookworm"),
-    /** With Java 21, and a NetworkManager that is not enabled. */
+    /** With Java 25, and a NetworkManager that is not enabled. */
     DEBIAN_13("trixie");
 
     private static final String RECIPE = "make-root";
@@ -57,7 +57,8 @@ enum RootFileSystem {
                                     script.toString(),
                                     building.toString(),
                                     kept.toString(),
-                                    suite),
+                                    suite,
+System.getProperty("java.home")),
                             "",
                             Map.of("DEBIAN_FRONTEND", "noninteractive"))
                     .orFail();

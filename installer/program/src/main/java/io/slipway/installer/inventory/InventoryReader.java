@@ -131,7 +131,7 @@ public final class InventoryReader {
                 ipDetectFile(),
                 file(Key.ARCHIVE),
                 text(Key.RELEASE_KEY, Key.RELEASE_KEY.expected(), text -> text.matches("RW[A-Za-z0-9+/]{54}")),
-                text(Key.JAVA_HOME, "a folder such as /usr/lib/jvm/java-17", text -> text.startsWith("/")),
+                text(Key.JAVA_HOME, "a folder such as /usr/lib/jvm/java-25", text -> text.startsWith("/")),
                 settings(Key.MASTER_SETTINGS, io.slipway.settings.Role.MASTER),
                 agentSettings(),
                 flag(Key.TLS_AND_LOGIN),

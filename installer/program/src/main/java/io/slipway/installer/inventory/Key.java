@@ -134,7 +134,7 @@ public enum Key {
             "",
             "a folder on the hosts",
             "the Java in the archive, else an installed one",
-            "JDK (17 or newer) for the daemons."),
+            "JDK (25 or newer) for the daemons."),
     DOCKER(
             "docker",
             "",

@@ -100,7 +100,7 @@ final class Checks {
                 "arch",
                 arch,
                 "x86_64 or aarch64",
-                "install a JDK 17 for it on the host");
+                "install " + Facts.NEEDED_JAVA + " for it on the host");
         String init = facts.one("init").orElse("unknown");
         check(
                 init.equals("systemd") && facts.number("systemd") >= 239,
@@ -156,7 +156,7 @@ final class Checks {
                     Severity.ERROR,
                     "java",
                     homes.isEmpty() ? "none" : String.join(", ", homes),
-                    "Java 17 or newer in " + wanted,
+                    Facts.NEEDED_JAVA + " in " + wanted,
                     "install it there, or change java-home");
             return;
         }
@@ -166,9 +166,9 @@ final class Checks {
                 "java",
                 bundledJava.isPresent()
                         ? "included in the archive"
-                        : homes.isEmpty() ? "no Java 17 or newer" : homes.get(0),
-                "Java 17 or newer",
-                new JavaAdvice(facts.one("os").orElse("")).install(List.of(17, 21)) + ", or use an archive with a JRE");
+                        : homes.isEmpty() ? "no " + Facts.NEEDED_JAVA : homes.get(0),
+                Facts.NEEDED_JAVA,
+                facts.javaRemedy());
     }
 
     private void size() {

@@ -1,5 +1,6 @@
 package io.slipway.installer.preflight;
 
+import io.slipway.runtime.jdk.JavaAdvice;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
  * @param skew how far its clock is ahead of the installer's
  */
 public record Facts(Map<String, List<String>> values, Duration skew) {
+    private static final int JAVA = 25;
+    static final String NEEDED_JAVA = "Java " + JAVA + " or newer";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** What to do if {@code ip-detect} prints no address. */
@@ -116,11 +119,11 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
                 .orElse(-1L);
     }
 
-    /** The homes of Java 17 and newer, oldest version first, because that is the best tested one. */
+    /** The homes of the Java that Slipway runs on, oldest version first, because that is the best tested one. */
     public List<String> javaHomes() {
         return all("java").stream()
                 .filter(text -> text.matches("[0-9]+ /.*"))
-                .filter(text -> version(text) >= 17)
+                .filter(text -> version(text) >= JAVA)
                 .sorted((a, b) -> Integer.compare(version(a), version(b)))
                 .map(text -> text.substring(text.indexOf(' ') + 1))
                 .distinct()
@@ -140,12 +143,23 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
                             + machine().text(),
                     BundledJava.REMEDY);
         }
-        return inventory
-                .javaHome()
-                .or(() -> bundled.map(java -> ""))
+        if (inventory.javaHome().isPresent()) {
+            String wanted = inventory.javaHome().get();
+            if (!javaHomes().contains(wanted)) {
+                throw new HostException(
+                        HostException.Kind.FAILED,
+                        "no " + NEEDED_JAVA + " in " + wanted,
+                        "install it there, or change java-home");
+            }
+            return wanted;
+        }
+        return bundled.map(_ -> "")
                 .or(() -> javaHomes().stream().findFirst())
-                .orElseThrow(() -> new HostException(
-                        HostException.Kind.FAILED, "no Java 17 or newer", "install one, or use an archive with a JRE"));
+                .orElseThrow(() -> new HostException(HostException.Kind.FAILED, "no " + NEEDED_JAVA, javaRemedy()));
+    }
+
+    String javaRemedy() {
+        return new JavaAdvice(one("os").orElse("")).install(List.of(JAVA)) + ", or use an archive with a JRE";
     }
 
     private static int version(String java) {

@@ -82,7 +82,7 @@ class NetworkSetupTest {
             return new Result(
                     0,
                     switch (program.split("[= ]", 2)[0]) {
-                        case "others" -> facts + "\njava=17 /jdk\npackage-manager=apt-get\ndone=yes";
+                        case "others" -> facts + "\njava=25 /jdk\npackage-manager=apt-get\ndone=yes";
                         case "wireguard" -> lacks;
                         case "peers" -> routes;
                         case "cat" ->

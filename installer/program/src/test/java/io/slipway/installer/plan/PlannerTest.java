@@ -44,7 +44,7 @@ class PlannerTest {
         no-proxy: [.example]
         """).inventory().orElseThrow();
     private final List<Node> nodes = inventory.hosts().stream()
-            .map(spec -> new Node(spec, spec.address(), "/usr/lib/jvm/java-17"))
+            .map(spec -> new Node(spec, spec.address(), "/usr/lib/jvm/java-25"))
             .toList();
     private final DesiredState desired = new DesiredState(inventory, nodes, RELEASE, SECRETS, Set.of(), Map.of());
 

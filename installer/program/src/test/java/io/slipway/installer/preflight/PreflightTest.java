@@ -55,7 +55,7 @@ class PreflightTest {
             cgroup=2
             controllers=cpuset cpu io memory pids
             ntp=yes
-            java=17 /usr/lib/jvm/java-17
+            java=25 /usr/lib/jvm/java-25
             listen=22
             mtu=eth0 1500
             own-name=10.0.0.%1$d
@@ -242,7 +242,7 @@ class PreflightTest {
         machine(5).facts = machine(5).facts.replace("lib/slipway 90000000", "lib/slipway 1000");
         machine(6).skew = Duration.ofMinutes(-10);
         machine(8).facts = machine(8).facts.replace("machine-id=id8", "machine-id=id7");
-        machine(9).facts = machine(9).facts.replace("java=17 /usr/lib/jvm/java-17", "java=11 /usr/lib/jvm/java-11");
+        machine(9).facts = machine(9).facts.replace("java=25 /usr/lib/jvm/java-25", "java=21 /usr/lib/jvm/java-21");
         machine(10).facts = machine(10).facts.replace("done=yes", "unit=mesos-slave\nmissing=tar\ndone=yes");
         machine(11).reach = "10.0.0.1:7070 failed Connection refused\n";
         machine(12).reach = "10.0.0.1:7070 stuck 12000 bytes did not arrive\n";
@@ -257,7 +257,7 @@ class PreflightTest {
                         "error 10.0.0.5 disk /var/lib/slipway: 0 MiB free",
                         "error 10.0.0.6 clock: 10 min behind",
                         "error 10.0.0.7, 10.0.0.8 machine-id: id7 on 2 hosts",
-                        "error 10.0.0.9 java: no Java 17 or newer",
+                        "error 10.0.0.9 java: no Java 25 or newer",
                         "warning 10.0.0.9 reachability: not checked: there is no Java for the check",
                         "error 10.0.0.10 programs: no tar",
                         "error 10.0.0.10 software: mesos-slave runs",
@@ -366,8 +366,8 @@ class PreflightTest {
     @Test
     void warnsIfAnAgentNeitherHasNorCanFetchTheJavaOfCassandra(@TempDir Path mirror) throws IOException {
         JavaMirror.add(mirror, 17, "linux", "aarch64");
-        machine(2).facts = good(2).replace("java=17", "java=21").replace("debian 12", "debian 13");
-        machine(3).facts = good(3).replace("java=17", "java=25").replace("x86_64", "aarch64");
+        machine(2).facts = good(2).replace("java=25", "java=21").replace("debian 12", "debian 13");
+        machine(3).facts = good(3).replace("java=25", "java=25").replace("x86_64", "aarch64");
 
         assertThat(check(4, "agent-settings:\n  java-source: " + mirror).findings())
                 .filteredOn(finding -> finding.check().equals("java for packages"))

@@ -67,7 +67,7 @@ class StepsOnAFolderTest {
     private static List<Item> desired(String yaml, ReleaseArchive release) {
         Inventory inventory = InventoryReader.read(yaml).inventory().orElseThrow();
         HostSpec spec = inventory.hosts().get(0);
-        Node node = new Node(spec, spec.address(), "/usr/lib/jvm/java-17");
+        Node node = new Node(spec, spec.address(), "/usr/lib/jvm/java-25");
         return new DesiredState(
                         inventory,
                         List.of(node),

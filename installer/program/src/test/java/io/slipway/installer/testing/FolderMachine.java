@@ -25,7 +25,7 @@ public final class FolderMachine extends FakeHost {
     /** The same, but {@code slipway config check} does not find it. */
     public static final String REFUSED_AT_START = "refused-at-the-start";
 
-    private static final String FACTS = "kernel=Linux 6.1.0\narch=x86_64\njava=17 /usr/lib/jvm/java-17\ndone=yes\n";
+    private static final String FACTS = "kernel=Linux 6.1.0\narch=x86_64\njava=25 /usr/lib/jvm/java-25\ndone=yes\n";
 
     private final Path root;
     private final Path known;

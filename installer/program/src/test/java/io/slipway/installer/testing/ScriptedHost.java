@@ -69,7 +69,7 @@ public final class ScriptedHost extends FakeHost {
         if (program.startsWith("others=")) {
             String own = installed.isEmpty() ? "" : "installed=" + installed + "\n";
             return new Result(
-                    0, own + facts + "\nkernel=Linux 6.1.0\narch=x86_64\njava=17 /usr/lib/jvm/java-17\ndone=yes", "");
+                    0, own + facts + "\nkernel=Linux 6.1.0\narch=x86_64\njava=25 /usr/lib/jvm/java-25\ndone=yes", "");
         }
         if (program.endsWith("installed_cluster")) {
             return new Result(0, installed + "\n", "");

@@ -65,9 +65,7 @@ public final class JdkSearch {
                 home.resolve(".sdkman/candidates/java"),
                 home.resolve(".jdks"),
                 home.resolve(".local/share/mise/installs/java"));
-        Path own = Path.of(System.getProperty("java.home"));
-        return new JdkSearch(
-                System.getenv(), folders, JdkCopy.at(own).map(JdkCopy::origin).orElse(own));
+        return new JdkSearch(System.getenv(), folders, JdkCopy.installed());
     }
 
     /** All JDKs that were found. */

@@ -41,15 +41,15 @@ public final class SlipwayContainer extends GenericContainer<SlipwayContainer> {
     private final List<String> localImages = new ArrayList<>();
     private boolean engine;
 
-    /** @param distribution the folder of an unpacked release, which runs on Eclipse Temurin 17 */
+    /** @param distribution the folder of an unpacked release, which runs on Eclipse Temurin 25 */
     public SlipwayContainer(Path distribution) {
-        this(distribution, DockerImageName.parse("eclipse-temurin:17.0.21.1_2-jdk-noble"));
+        this(distribution, DockerImageName.parse("eclipse-temurin:25.0.5.1_2-jdk-noble"));
     }
 
     /**
      * Runs a release in an image of your choice.
      *
-     * @param base has Java 17 or newer, a shell, and the programs that tasks without an image need
+     * @param base has Java 25 or newer, a shell, and the programs that tasks without an image need
      */
     public SlipwayContainer(Path distribution, DockerImageName base) {
         super(base);

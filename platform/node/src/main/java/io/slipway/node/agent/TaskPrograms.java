@@ -1,5 +1,6 @@
 package io.slipway.node.agent;
 
+import io.slipway.runtime.jdk.JdkCopy;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
@@ -13,7 +14,7 @@ import java.util.Map;
 /**
  * A folder at the beginning of each task's {@code PATH}. It contains {@code slipway}, so that a build can deploy its
  * result. That is a link, and each start of the agent points it to its own version, because tasks may outlive an
- * upgrade.
+ * upgrade. The launcher follows the link {@code .java} if the task's own Java is too old for it.
  */
 final class TaskPrograms {
     private static final String PATH = "PATH";
@@ -31,16 +32,19 @@ final class TaskPrograms {
         Path folder = home.resolve("bin").toAbsolutePath().normalize();
         try {
             Files.createDirectories(folder);
-            Path program = folder.resolve("slipway");
-            if (Files.isSymbolicLink(program) && Files.readSymbolicLink(program).equals(distribution.launcher())) {
-                return variables(folder, environment);
-            }
-            WholeFile.link(program, distribution.launcher());
+            link(folder.resolve(".java"), JdkCopy.installed());
+            link(folder.resolve("slipway"), distribution.launcher());
         } catch (IOException e) {
             throw new NodeException(
                     "cannot create the folder with programs for tasks, " + folder + ": " + Home.describe(e), e);
         }
         return variables(folder, environment);
+    }
+
+    private static void link(Path link, Path target) throws IOException {
+        if (!Files.isSymbolicLink(link) || !Files.readSymbolicLink(link).equals(target)) {
+            WholeFile.link(link, target);
+        }
     }
 
     private static Map<String, String> variables(Path folder, Map<String, String> environment) {

@@ -113,7 +113,7 @@ class LauncherTest {
 
     @Test
     void addsTheRestToABuildFromTheSourcesThatItWasBuiltFrom() throws IOException {
-        String jdk = jdk("jdk", "17").toString();
+        String jdk = jdk("jdk", "25").toString();
         checkout();
         run(jdk, "class-data").orFail();
         Files.writeString(folder.resolve("source/platform/code"), "2");
@@ -132,7 +132,7 @@ class LauncherTest {
 
     @Test
     void buildsAllAtOnceForTheInstallerAndFromThenOn() throws IOException {
-        String jdk = jdk("jdk", "17").toString();
+        String jdk = jdk("jdk", "25").toString();
         checkout();
         run(jdk, "build").orFail();
         Path code = Files.writeString(folder.resolve("source/platform/code"), "2");
@@ -146,7 +146,7 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void buildsTheRestOnceForTwoCommands(boolean flock) throws Exception {
-        String jdk = jdk("jdk", "17").toString();
+        String jdk = jdk("jdk", "25").toString();
         path = flock ? path : toolsOfMacOs();
         checkout();
         run(jdk, "class-data").orFail();
@@ -165,12 +165,12 @@ class LauncherTest {
 
     @Test
     void makesClassDataInTheBackgroundAndOnlyOnce() throws Exception {
-        Path jdk = jdk("jdk", "17");
+        Path jdk = jdk("jdk", "25");
         checkout();
         Path hold = Files.createFile(jdk.resolve("hold"));
 
         // The pipe ends only when no process has it any more.
-        assertThat(run(jdk.toString(), "status 2>&1 3>&1 | cat").orFail()).doesNotContain("SharedArchiveFile");
+        assertThat(run(jdk.toString(), "status 2>&1 3>&1 | cat").orFail()).doesNotContain("AOTCache");
         Await.until("the first trial", () -> Files.exists(jdk.resolve("trials")));
         assertThat(run(jdk.toString(), "install").orFail()).contains("InstallMain");
         CompletableFuture<Commands.Outcome> waiting =
@@ -179,12 +179,12 @@ class LauncherTest {
 
         Await.get(waiting).orFail();
         assertThat(jdk.resolve("trials")).hasContent("server\nclient");
-        assertThat(run(jdk.toString(), "status").orFail()).contains("SharedArchiveFile");
+        assertThat(run(jdk.toString(), "status").orFail()).contains("AOTCache");
     }
 
     @Test
     void makesClassDataAfterTheDemo() throws IOException {
-        Path jdk = jdk("jdk", "17");
+        Path jdk = jdk("jdk", "25");
         checkout();
 
         run(jdk.toString(), "demo --slowly").orFail();
@@ -231,8 +231,8 @@ class LauncherTest {
 
     @Test
     void startsNoSecondJvmForAJdkWithAReleaseFile() throws IOException {
-        Path jdk = jdk("jdk", "21");
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Path jdk = jdk("jdk", "25");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
 
         assertThat(run(jdk.toString(), "up").orFail())
                 .startsWith(jdk + "/bin/java ")
@@ -242,15 +242,25 @@ class LauncherTest {
 
     @Test
     void findsTheJdkOfHomebrewIfTheOneOnThePathIsTooOld() throws IOException {
-        Path jdk = jdk("brew/opt/openjdk@21/libexec/openjdk.jdk/Contents/Home", "21.0.4");
-        path = jdk("old", "1.8.0_402") + "/bin:" + path;
+        Path jdk = jdk("brew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home", "25.0.4");
+        path = jdk("old", "21.0.4") + "/bin:" + path;
 
         assertThat(run("", "status").orFail()).startsWith(jdk + "/bin/java ");
     }
 
     @Test
+    void runsWithTheJavaOfTheAgentInATaskThatHasAnOlderOne() throws IOException {
+        Path own = jdk("of the agent", "25.0.1");
+        Path programs = Files.createDirectory(folder.resolve("programs"));
+        Files.createSymbolicLink(programs.resolve(".java"), own);
+        launcher = Files.createSymbolicLink(programs.resolve("slipway"), launcher);
+
+        assertThat(run(jdk("of the task", "17").toString(), "status").orFail()).startsWith(own + "/bin/java ");
+    }
+
+    @Test
     void startsEveryCommandOfTheClientWithTheShortClassPath() throws IOException {
-        String jdk = jdk("jdk", "17").toString();
+        String jdk = jdk("jdk", "25").toString();
 
         assertThat(CommandPageTest.nouns().stream()
                         .map(CommandLine::getCommandName)

@@ -78,7 +78,7 @@ class ClientCompatibilityTest {
         Commands.run("sh", "-c", unpack, Checkout.root().toString(), commit, folder.toString());
         String classes = folder.resolve("classes").toString();
         List<String> javac =
-                new ArrayList<>(List.of("--release", "17", "-proc:none", "-encoding", "UTF-8", "-d", classes));
+                new ArrayList<>(List.of("--release", "25", "-proc:none", "-encoding", "UTF-8", "-d", classes));
         javac.addAll(List.of("-sourcepath", String.join(File.pathSeparator, find(folder, ".*/src/main/java"))));
         javac.addAll(List.of("-cp", String.join(File.pathSeparator, find(LIBRARIES, ".*/(?!slipway-)[^/]*\\.jar"))));
         javac.addAll(find(folder, ".*/io/slipway/client/.*\\.java"));

@@ -21,13 +21,12 @@ import javax.tools.ToolProvider;
  */
 public final class JavaChecks {
     private static final List<String> OPTIONS = List.of(
-            "--release=17",
             "-parameters",
             "-proc:none",
             "-implicit:none",
             "-Xlint:all,-processing,-serial,-classfile,-path",
-            // Each JDK adds warnings. CI has 17 and does not see them, so they must not fail the check elsewhere.
-            Runtime.version().feature() == 17 ? "-Werror" : "-deprecation",
+            // Each JDK adds warnings. CI has 25 and does not see them, so they must not fail the check elsewhere.
+            Runtime.version().feature() == 25 ? "-Werror" : "-deprecation",
             "-XDcompilePolicy=simple",
             "--should-stop=ifError=FLOW");
 
@@ -89,9 +88,15 @@ public final class JavaChecks {
                     StandardLocation.CLASS_OUTPUT,
                     List.of(Files.createDirectories(module.root().resolve("target/checks"))));
             List<String> options = new ArrayList<>(OPTIONS);
+            options.add("--release=" + (kind.equals("main") && runsInPackages(module) ? 17 : 25));
             options.add(plugin);
             return compiler.getTask(null, manager, null, options, null, manager.getJavaFileObjectsFromPaths(sources))
                     .call();
         }
+    }
+
+    private static boolean runsInPackages(BuiltModule module) throws IOException {
+        return Files.readString(module.root().resolve(module.name()).resolve("pom.xml"))
+                .contains("${packages.java}");
     }
 }

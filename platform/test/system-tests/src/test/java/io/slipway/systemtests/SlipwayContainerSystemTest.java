@@ -58,7 +58,7 @@ class SlipwayContainerSystemTest {
         String java = System.getProperty("java.home");
         List<String> pack = new ArrayList<>(List.of("sh", "-ec", PACK, "pack", java, folder + "/root"));
         pack.addAll(
-                engine.command("import", "-c", "ENV JAVA_HOME=" + java, "-", "eclipse-temurin:17.0.21.1_2-jdk-noble"));
+                engine.command("import", "-c", "ENV JAVA_HOME=" + java, "-", "eclipse-temurin:25.0.5.1_2-jdk-noble"));
         Commands.run(pack, "");
     }
 

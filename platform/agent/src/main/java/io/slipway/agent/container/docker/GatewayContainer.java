@@ -33,7 +33,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
 
     static final String SOCKET = "cluster.sock";
 
-    private static final String JAVA_IMAGE = "docker.io/library/eclipse-temurin:21.0.13.1_2-jre-noble";
+    private static final String JAVA_IMAGE = "docker.io/library/eclipse-temurin:25.0.5.1_2-jre-noble";
     private static final String INSIDE = "/slipway";
     private static final Duration PULL_LIMIT = Duration.ofMinutes(10);
 

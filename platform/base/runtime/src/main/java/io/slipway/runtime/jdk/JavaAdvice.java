@@ -24,11 +24,13 @@ public record JavaAdvice(String system) {
 
     private static final List<Packaged> PACKAGED = List.of(
             new Packaged("debian 1[12]", APT, Set.of(17)),
-            new Packaged("debian 13", APT, Set.of(21)),
+            new Packaged("debian 13", APT, Set.of(21, 25)),
             new Packaged("ubuntu 2[024][.]04", APT, Set.of(17, 21)),
+            new Packaged("ubuntu 2[246][.]04", APT, Set.of(25)),
             new Packaged(RHEL + "[89]([.].*)?", DNF, Set.of(17, 21)),
             new Packaged(RHEL + "10([.].*)?", DNF, Set.of(21)),
-            new Packaged(MAC, "brew install openjdk@N", Set.of(17, 21)));
+            new Packaged(RHEL + "(9|10)([.].*)?", DNF, Set.of(25)),
+            new Packaged(MAC, "brew install openjdk@N", Set.of(17, 21, 25)));
 
     /** For the machine of this process. Blocks. */
     public static JavaAdvice forThisMachine() {

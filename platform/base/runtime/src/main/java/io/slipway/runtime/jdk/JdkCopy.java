@@ -78,4 +78,10 @@ public record JdkCopy(Path folder, Path origin, String build) {
     private Path users() {
         return folder.resolve("users");
     }
+
+    /** The JDK of this process as it is installed, also if the process runs from a copy. */
+    public static Path installed() {
+        Path own = Path.of(System.getProperty("java.home"));
+        return at(own).map(JdkCopy::origin).orElse(own);
+    }
 }
