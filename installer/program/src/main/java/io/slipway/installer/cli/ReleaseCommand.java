@@ -29,6 +29,7 @@ abstract class ReleaseCommand extends HostsCommand {
         Rollout rollout = session.rollout(target, true);
         ReleaseChange change = rollout.releaseChange(repairs);
         change.checkLog();
+        change.checkJava();
         change.checkNodes();
         if (!ignoreMissingPrograms) {
             change.checkPrograms();

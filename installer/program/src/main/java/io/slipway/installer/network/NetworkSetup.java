@@ -299,7 +299,7 @@ public final class NetworkSetup {
     /** The masters also refuse because of an agent that has just started, and is too busy to answer in time. */
     private void send(NetworkSettings settings) {
         if (!settings.equals(NONE)) {
-            NetworkSettings unused = Retry.every(Duration.ofSeconds(3))
+            NetworkSettings _ = Retry.every(Duration.ofSeconds(3))
                     .attempts(ATTEMPTS)
                     .within(setting.clock(), Duration.ofMinutes(2))
                     .call(

@@ -101,7 +101,7 @@ final class PatchedCluster {
                 .with("seconds", time.toSeconds())
                 .with("reason", "slipway install patch");
         try {
-            var unused = client().alerts()
+            var _ = client().alerts()
                     .silence("patch-" + Sha256.of(address(host)).substring(0, 8), fields);
         } catch (ClientException | HostException e) {
             setting.state().log(host.address(), "patch: its alerts were not silenced: " + e.getMessage());

@@ -6,7 +6,6 @@ import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Ports;
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.plan.Firewall;
-import io.slipway.runtime.jdk.JavaAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package io.slipway.installer.preflight;
 
-import io.slipway.runtime.jdk.JavaAdvice;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
@@ -8,6 +7,7 @@ import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.plan.BundledJava;
+import io.slipway.runtime.jdk.JavaAdvice;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -161,7 +161,7 @@ final class AgentRestarts {
             });
             return List.of();
         } catch (RolloutException e) {
-            return missing;
+            return List.copyOf(missing);
         }
     }
 }

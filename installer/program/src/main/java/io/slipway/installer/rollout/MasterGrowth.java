@@ -39,7 +39,7 @@ public final class MasterGrowth {
         MasterHistory history = new MasterHistory(setting.state());
         if (fresh.stream().noneMatch(host -> history.joined().contains(host.address()))) {
             // Not when it continues: the majority may then depend on a new master that has to be started first.
-            Masters unused = masters();
+            Masters _ = masters();
         }
         List<Node> started = new ArrayList<>();
         for (HostSpec host : fresh) {

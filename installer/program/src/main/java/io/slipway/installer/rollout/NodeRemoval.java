@@ -176,7 +176,7 @@ public final class NodeRemoval {
         Optional<Node> agent = agent(machine.address());
         agent.filter(one -> !EMPTY.contains(one.state())).ifPresent(this::drain);
         refuse(List.of(ofMachine(machine.address())), GOT_DATA);
-        boolean unused = forget(machine.address(), agent);
+        boolean _ = forget(machine.address(), agent);
         log(machine, "removed");
     }
 
@@ -217,7 +217,7 @@ public final class NodeRemoval {
         }
         refuse(List.of(volumes(spec, address)), GOT_DATA);
         Duration timeout = setting.inventory().ssh().commandTimeout();
-        boolean unused = setting.fleet()
+        boolean _ = setting.fleet()
                 .on(spec, (same, host) -> {
                     boolean there = Removal.from(host, owner(), "", timeout);
                     Probes.end(host, setting.inventory().clusterName());
@@ -255,7 +255,7 @@ public final class NodeRemoval {
     private boolean forget(String address, Optional<Node> agent) {
         boolean admitted = ask("the certificate to be revoked", nodes -> nodes.revoke(address));
         agent.ifPresent(one -> {
-            boolean unused = ask("the agent to be removed", nodes -> removed(nodes, one.id()));
+            boolean _ = ask("the agent to be removed", nodes -> removed(nodes, one.id()));
             if (setting.deleteVolumes()) {
                 giveUpVolumes(one);
             }
@@ -295,7 +295,7 @@ public final class NodeRemoval {
     private void drain(Node agent) {
         if (!agent.state().equals("draining")) {
             Nodes.Drain usual = new Nodes.Drain(Optional.empty(), Optional.empty(), OptionalInt.empty(), false);
-            boolean unused = ask("the drain to start", nodes -> {
+            boolean _ = ask("the drain to start", nodes -> {
                 nodes.drain(agent.id(), usual, setting.finishLimit());
                 return true;
             });

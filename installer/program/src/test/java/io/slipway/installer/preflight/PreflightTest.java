@@ -55,6 +55,7 @@ class PreflightTest {
             cgroup=2
             controllers=cpuset cpu io memory pids
             ntp=yes
+            java=17 /usr/lib/jvm/java-17
             java=25 /usr/lib/jvm/java-25
             listen=22
             mtu=eth0 1500
@@ -366,8 +367,8 @@ class PreflightTest {
     @Test
     void warnsIfAnAgentNeitherHasNorCanFetchTheJavaOfCassandra(@TempDir Path mirror) throws IOException {
         JavaMirror.add(mirror, 17, "linux", "aarch64");
-        machine(2).facts = good(2).replace("java=25", "java=21").replace("debian 12", "debian 13");
-        machine(3).facts = good(3).replace("java=25", "java=25").replace("x86_64", "aarch64");
+        machine(2).facts = good(2).replace("java=17", "java=21").replace("debian 12", "debian 13");
+        machine(3).facts = good(3).replace("java=17", "java=21").replace("x86_64", "aarch64");
 
         assertThat(check(4, "agent-settings:\n  java-source: " + mirror).findings())
                 .filteredOn(finding -> finding.check().equals("java for packages"))

@@ -1,6 +1,7 @@
 package io.slipway.installer.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.installer.fleet.Fleet;
 import io.slipway.installer.inventory.HostSpec;
@@ -117,6 +118,19 @@ class RolloutTest {
         assertThat(rollout.failures().get(inventory.hosts().get(0)))
                 .contains("installed with the address 10.0.0.1", "now reach it at 192.168.0.9");
         assertThat(rollout.failures().get(inventory.hosts().get(1))).contains("ip-detect printed nothing");
+    }
+
+    @Test
+    void refusesAnotherReleaseWhileAnAgentHasOnlyAnOlderJava() {
+        rollout(Optional.empty()).releaseChange(false).checkJava();
+        hosts.get("10.0.0.3").facts("os=debian 13\njava=21 /usr/lib/jvm/java-21");
+
+        assertThatThrownBy(rollout(Optional.empty()).releaseChange(false)::checkJava)
+                .hasMessageContainingAll("10.0.0.3: no Java 25 or newer", "install openjdk-25-jre-headless")
+                .hasMessageNotContaining("10.0.0.1");
+        rollout(Optional.of(new BundledJava("Linux", "x86_64")))
+                .releaseChange(false)
+                .checkJava();
     }
 
     @Test

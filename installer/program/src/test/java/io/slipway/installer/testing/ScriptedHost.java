@@ -68,8 +68,8 @@ public final class ScriptedHost extends FakeHost {
     public Result run(String program, Duration timeout) {
         if (program.startsWith("others=")) {
             String own = installed.isEmpty() ? "" : "installed=" + installed + "\n";
-            return new Result(
-                    0, own + facts + "\nkernel=Linux 6.1.0\narch=x86_64\njava=25 /usr/lib/jvm/java-25\ndone=yes", "");
+            String java = facts.contains("java=") ? "" : "\njava=25 /usr/lib/jvm/java-25";
+            return new Result(0, own + facts + java + "\nkernel=Linux 6.1.0\narch=x86_64\ndone=yes", "");
         }
         if (program.endsWith("installed_cluster")) {
             return new Result(0, installed + "\n", "");
