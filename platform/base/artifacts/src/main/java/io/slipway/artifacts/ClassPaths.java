@@ -55,15 +55,10 @@ final class ClassPaths {
         Destination destination = Destination.of(item, request.sandbox());
         Path folder = destination.folder(destination.path());
         boolean locked = uri.lock() != null;
-        List<LockFile.Entry> wanted = locked ? withLaterLibraries(lockFile(uri, request)) : resolved(uri);
+        List<LockFile.Entry> wanted =
+                locked ? ProgramLibraries.classPath(lockFile(uri, request), maven.bundledFolder()) : resolved(uri);
         place(wanted, obtain(wanted, locked), folder);
         return folder;
-    }
-
-    private List<LockFile.Entry> withLaterLibraries(LockFile lock) {
-        List<LockFile.Entry> all = new ArrayList<>(lock.entries());
-        all.addAll(ProgramLibraries.missingIn(lock, maven.bundledFolder()));
-        return all;
     }
 
     private void place(List<LockFile.Entry> wanted, List<StoredFile> files, Path folder) {

@@ -5,6 +5,7 @@ import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,36 @@ public final class ProgramLibraries {
     private ProgramLibraries() {}
 
     /**
+     * The class path for a lock. If the distribution has all libraries of the program's newest lock, it is that one, so
+     * a package that needs no network still needs none after an upgrade.
+     */
+    static List<LockFile.Entry> classPath(LockFile lock, @Nullable Path repository) {
+        List<Coordinate> roots = lock.request().roots();
+        if (repository != null && roots.stream().allMatch(Coordinate::own)) {
+            for (LockFile newest : newestLocks(repository.resolveSibling("universe"))) {
+                if (names(newest.request().roots().stream()).equals(names(roots.stream()))
+                        && newest.request().exclusions().equals(lock.request().exclusions())
+                        && isEarlier(lock, newest)
+                        && newest.entries().stream()
+                                .allMatch(entry -> entry.coordinate().own()
+                                        || shipped(entry, repository).isPresent())) {
+                    return newest.entries();
+                }
+            }
+        }
+        return Stream.concat(lock.entries().stream(), missingIn(lock, repository).stream())
+                .toList();
+    }
+
+    private static boolean isEarlier(LockFile lock, LockFile newest) {
+        return version(lock).compareTo(version(newest)) < 0;
+    }
+
+    private static Version version(LockFile lock) {
+        return Version.parse(lock.request().roots().getFirst().version());
+    }
+
+    /**
      * The files that {@code lock} has in no version, and that its programs need now.
      *
      * @param repository that of the distribution; its package sources are in {@code universe} beside it
@@ -47,7 +78,7 @@ public final class ProgramLibraries {
                 }
             }
         }
-        return missing;
+        return List.copyOf(missing);
     }
 
     /** The distribution's own copy of a locked third-party library, below {@code lib} beside its repository. */
@@ -77,7 +108,7 @@ public final class ProgramLibraries {
         }
         List<LockFile> locks = new ArrayList<>();
         try (Stream<Path> files =
-                Files.find(sources, DEPTH, (file, unused) -> file.toString().endsWith(".lock"))) {
+                Files.find(sources, DEPTH, (file, _) -> file.toString().endsWith(".lock"))) {
             for (Path file : files.sorted().toList()) {
                 Path folder = Objects.requireNonNull(file.getParent());
                 if (PackageLocks.release(folder) >= 0 && !PackageLocks.isSuperseded(folder)) {
@@ -87,7 +118,7 @@ public final class ProgramLibraries {
         } catch (IOException e) {
             throw ArtifactException.local("read the lock files in", sources, e);
         }
-        return locks;
+        return List.copyOf(locks);
     }
 
     private static Set<String> names(Stream<Coordinate> files) {

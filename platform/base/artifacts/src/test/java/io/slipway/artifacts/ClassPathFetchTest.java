@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -367,9 +368,19 @@ class ClassPathFetchTest {
     void earlierLockGetsLaterLibrariesFromTheDistributionWithoutARepository() throws IOException {
         Files.writeString(
                 Files.createDirectories(folder.resolve("lib/programs")).resolve("shipped-1.jar"), "x");
-        restartAfterGaining(List.of(new LockFile.Entry(Coordinate.parse("org.example:shipped:1"), Sha256.of("x"), 1)));
+        List<LockFile.Entry> libraries =
+                new ArrayList<>(lock("mvn:org.example:app:1.0").entries());
+        libraries.add(new LockFile.Entry(Coordinate.parse("org.example:shipped:1"), Sha256.of("x"), 1));
+        restartAfterGaining(libraries);
         assertThat(sandbox.resolve("lib/shipped-1.jar")).hasContent("x");
         assertThat(server.asked()).noneMatch(path -> path.contains("shipped"));
+    }
+
+    @Test
+    void earlierLockGetsTheVersionsOfADistributionThatHasAllLibrariesOfItsProgram() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("lib")).resolve("lib-3.0.jar"), "x");
+        restartAfterGaining(List.of(new LockFile.Entry(Coordinate.parse("org.example:lib:3.0"), Sha256.of("x"), 1)));
+        assertThat(jars()).containsExactly("lib-3.0.jar", "part-0.2.0.jar");
     }
 
     private void restartAfterGaining(List<LockFile.Entry> libraries) throws IOException {
