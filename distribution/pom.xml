@@ -123,7 +123,7 @@
                                 <artifactItem>
                                     <groupId>com.google.re2j</groupId>
                                     <artifactId>re2j</artifactId>
-                                    <version>1.8</version>
+                                    <version>1.9</version>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>io.opentelemetry.proto</groupId>
@@ -133,12 +133,12 @@
                                 <artifactItem>
                                     <groupId>org.shredzone.acme4j</groupId>
                                     <artifactId>acme4j-client</artifactId>
-                                    <version>3.5.1</version>
+                                    <version>4.0.0</version>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.bitbucket.b_c</groupId>
                                     <artifactId>jose4j</artifactId>
-                                    <version>0.9.6</version>
+                                    <version>0.9.7</version>
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${slipway.layout}/lib/programs</outputDirectory>
@@ -246,7 +246,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
-                <version>3.1.0</version>
+                <version>3.2.0</version>
                 <executions>
                     <execution>
                         <!-- Jars of an earlier version would stay on the class path. -->
@@ -416,7 +416,7 @@
                     <plugin>
                         <groupId>org.cyclonedx</groupId>
                         <artifactId>cyclonedx-maven-plugin</artifactId>
-                        <version>2.9.1</version>
+                        <version>2.9.3</version>
                         <executions>
                             <execution>
                                 <id>bom</id>

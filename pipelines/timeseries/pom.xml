@@ -81,7 +81,7 @@
         <dependency>
             <groupId>com.google.re2j</groupId>
             <artifactId>re2j</artifactId>
-            <version>1.8</version>
+            <version>1.9</version>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
@@ -119,7 +119,6 @@
             <!-- Also a dependency of kafka-clients, which sets the version. -->
             <groupId>org.xerial.snappy</groupId>
             <artifactId>snappy-java</artifactId>
-            <version>1.1.10.7</version>
         </dependency>
         <dependency>
             <groupId>com.google.protobuf</groupId>
@@ -179,7 +178,7 @@
         </dependency>
         <dependency>
             <groupId>org.apache.maven.resolver</groupId>
-            <artifactId>maven-resolver-supplier</artifactId>
+            <artifactId>maven-resolver-supplier-mvn3</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -46,7 +46,7 @@
         <dependency>
             <groupId>com.google.re2j</groupId>
             <artifactId>re2j</artifactId>
-            <version>1.8</version>
+            <version>1.9</version>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -61,16 +61,14 @@
             <artifactId>docker-java-transport-zerodep</artifactId>
         </dependency>
         <dependency>
-            <!-- The version that docker-java brings. -->
             <groupId>net.java.dev.jna</groupId>
             <artifactId>jna</artifactId>
-            <version>5.18.1</version>
         </dependency>
         <dependency>
             <!-- The compiler reads the annotations of docker-java's classes. -->
             <groupId>org.immutables</groupId>
             <artifactId>value-annotations</artifactId>
-            <version>2.10.1</version>
+            <version>2.12.3</version>
             <scope>provided</scope>
         </dependency>
         <dependency>

@@ -34,7 +34,7 @@
         <dependency>
             <groupId>io.github.java-diff-utils</groupId>
             <artifactId>java-diff-utils</artifactId>
-            <version>4.15</version>
+            <version>4.18</version>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>

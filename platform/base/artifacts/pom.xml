@@ -28,7 +28,7 @@
         </dependency>
         <dependency>
             <groupId>org.apache.maven.resolver</groupId>
-            <artifactId>maven-resolver-supplier</artifactId>
+            <artifactId>maven-resolver-supplier-mvn3</artifactId>
         </dependency>
         <dependency>
             <groupId>org.apache.maven</groupId>

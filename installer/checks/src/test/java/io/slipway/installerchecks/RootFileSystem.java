@@ -58,7 +58,7 @@ enum RootFileSystem {
                                     building.toString(),
                                     kept.toString(),
                                     suite,
-System.getProperty("java.home")),
+                                    System.getProperty("java.home")),
                             "",
                             Map.of("DEBIAN_FRONTEND", "noninteractive"))
                     .orFail();

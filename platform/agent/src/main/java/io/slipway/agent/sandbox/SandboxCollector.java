@@ -125,7 +125,7 @@ public record SandboxCollector(Path root, Duration maxAge, int maxNumber, Deleti
         } catch (IOException e) {
             LOG.warn("cannot list {}: {}", folder, e.getMessage());
         }
-        return children;
+        return List.copyOf(children);
     }
 
     private static Instant changed(Path folder) {

@@ -57,6 +57,7 @@ class AppRequestsTest {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '~',
             delimiter = '|',
             value = {
                 "'networks':[{'mode':'HOST'}] | /networks/0/mode | host",

@@ -21,7 +21,7 @@ class ResourcesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(quoteCharacter = '~', delimiter = '|', textBlock = """
         cpus          | resource 'cpus': expected name:value or name(role):value
         cpus:         | resource 'cpus:': expected name:value
         cpus:abc def  | 'cpus:abc def': expected a number, a range

@@ -81,13 +81,15 @@ class QuotaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "--cpus=many,        'many' is not a valid amount of cpus",
-        "--cpus=8g,          '8g' is not a valid amount of cpus",
-        "--mem=16,           expected a number with m g or t such as 16g",
-        "--guarantee=cpu=2,  'cpu' is not a resource",
-        "--json,             nothing to set",
-    })
+    @CsvSource(
+            quoteCharacter = '~',
+            value = {
+                "--cpus=many,        'many' is not a valid amount of cpus",
+                "--cpus=8g,          '8g' is not a valid amount of cpus",
+                "--mem=16,           expected a number with m g or t such as 16g",
+                "--guarantee=cpu=2,  'cpu' is not a resource",
+                "--json,             nothing to set",
+            })
     void reportsUsageErrors(String option, String words) {
         CommandRun run = CommandRun.of(door, "quota", "set", "jenkins", option);
         assertThat(run.err().replace(",", "")).contains(words);

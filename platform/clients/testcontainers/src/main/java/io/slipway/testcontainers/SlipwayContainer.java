@@ -30,10 +30,6 @@ import org.testcontainers.utility.MountableFile;
 public final class SlipwayContainer extends GenericContainer<SlipwayContainer> {
     private static final int PORT = 7070;
     private static final String START = "/opt/start-slipway";
-    private static final String WITH_ENGINE = """
-            FROM %s
-            RUN command -v dockerd || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y docker.io; }
-            """;
 
     private final Distribution distribution;
     private final DockerImageName base;
@@ -79,7 +75,10 @@ public final class SlipwayContainer extends GenericContainer<SlipwayContainer> {
         engine = true;
         localImages.addAll(List.of(images));
         setImage(new ImageFromDockerfile()
-                .withFileFromString("Dockerfile", WITH_ENGINE.formatted(base.asCanonicalNameString())));
+                .withFileFromString("Dockerfile", """
+            FROM %s
+            RUN command -v dockerd || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y docker.io; }
+            """.formatted(base.asCanonicalNameString())));
         return withEnv("SLIPWAY_ENGINE", "1");
     }
 

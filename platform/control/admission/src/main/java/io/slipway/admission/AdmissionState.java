@@ -131,22 +131,19 @@ final class AdmissionState implements Core<AdmissionRecord> {
     @Override
     public void apply(AdmissionRecord record) {
         latest = time(record.at());
-        if (record instanceof AdmissionRecord.Made made) {
-            tokens.put(made.token().id(), made.token());
-        } else if (record instanceof AdmissionRecord.Used used) {
-            admit(used);
-        } else if (record instanceof AdmissionRecord.Removed removed) {
-            tokens.remove(removed.id());
-        } else if (record instanceof AdmissionRecord.Revoked agent) {
-            String key = admitted.remove(agent.name());
-            RevokedAgent before = revoked.get(agent.name());
-            String last = key != null ? key : before != null ? before.key() : "";
-            boolean vacant =
-                    machines.remove(agent.name()) != null || (key == null && before != null && before.vacant());
-            revoked.put(agent.name(), new RevokedAgent(agent.name(), last, agent.at(), vacant));
-            publish();
-        } else {
-            throw new IllegalStateException("a record of an unknown type: " + record);
+        switch (record) {
+            case AdmissionRecord.Made made -> tokens.put(made.token().id(), made.token());
+            case AdmissionRecord.Used used -> admit(used);
+            case AdmissionRecord.Removed removed -> tokens.remove(removed.id());
+            case AdmissionRecord.Revoked agent -> {
+                String key = admitted.remove(agent.name());
+                RevokedAgent before = revoked.get(agent.name());
+                String last = key != null ? key : before != null ? before.key() : "";
+                boolean vacant =
+                        machines.remove(agent.name()) != null || (key == null && before != null && before.vacant());
+                revoked.put(agent.name(), new RevokedAgent(agent.name(), last, agent.at(), vacant));
+                publish();
+            }
         }
     }
 

@@ -151,6 +151,6 @@ record BackupState(
                             + schedule().orElseThrow().key(),
                     "slipway install backup --key-file FILE"));
         }
-        return problems;
+        return List.copyOf(problems);
     }
 }

@@ -114,7 +114,7 @@ public final class ScheduledBackups {
                         "backup.overdue.seconds",
                         () -> sample(
                                 state -> state.overdue(context.clock().now()).toSeconds()));
-        EventLoop.Timer unused = context.loop().every(CHECK_PERIOD, this::startIfDue);
+        EventLoop.Timer _ = context.loop().every(CHECK_PERIOD, this::startIfDue);
     }
 
     /** Joins the log, which must not have been started yet. The context's loop can be shared. */
@@ -274,7 +274,7 @@ public final class ScheduledBackups {
                         () -> files.completeExceptionally(
                                 new BackupException(schedule(state).location() + " did not deliver them within "
                                         + READ_BACK_LIMIT.toHours() + " hours")));
-        var unused = files.whenCompleteAsync(
+        var _ = files.whenCompleteAsync(
                 (found, failure) -> {
                     limit.cancel();
                     readingBack = false;
@@ -377,7 +377,7 @@ public final class ScheduledBackups {
                         () -> run.completeExceptionally(
                                 new BackupException(schedule(state).location() + " did not respond within "
                                         + RUN_LIMIT.toMinutes() + " minutes")));
-        var unused = run.exceptionally(this::failure)
+        var _ = run.exceptionally(this::failure)
                 .thenAcceptAsync(
                         outcome -> {
                             limit.cancel();
@@ -399,7 +399,7 @@ public final class ScheduledBackups {
 
     private void ended(BackupRun.Outcome outcome) {
         running = false;
-        var unused = shell.submitNow((it, now) -> write(
+        var _ = shell.submitNow((it, now) -> write(
                 it.state()
                         .readBack()
                         .filter(last ->

@@ -130,7 +130,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     /** Makes a decision on the loop. Completes when it is durable. Any thread. */
     <T> CompletableFuture<T> submit(Function<Changes, Decision<JobsRecord, Effect, T>> decider) {
         return shell.submit((state, now) -> {
-            EventLoop.Timer unused = context.loop().schedule(Duration.ZERO, this::adjust);
+            EventLoop.Timer _ = context.loop().schedule(Duration.ZERO, this::adjust);
             priorities.changed(JobPriorities.matter(core.state()) || !requested.isEmpty()); // a waiting job may change
             return decider.apply(changes(now));
         });
@@ -150,7 +150,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
 
     /** Decides without a reply. */
     private void decide(Consumer<Changes> decider) {
-        CompletableFuture<Boolean> unused = shell.submitNow((JobsCore state, Instant now) -> {
+        CompletableFuture<Boolean> _ = shell.submitNow((JobsCore state, Instant now) -> {
                     Changes changes = changes(now);
                     decider.accept(changes);
                     return changes.decide(Boolean.TRUE);

@@ -153,7 +153,7 @@ final class Drains {
     }
 
     private long startedAt(AgentId id, Deactivation.Drain drain, Moment moment) {
-        return startedAt.computeIfAbsent(id, unused -> moment.nanos() - State.nanos(drain.spent()));
+        return startedAt.computeIfAbsent(id, _ -> moment.nanos() - State.nanos(drain.spent()));
     }
 
     private void advance(Agent agent, Deactivation.Drain drain, Moment moment) {
@@ -315,7 +315,7 @@ final class Drains {
                         : sparingData.contains(id) && hasData(task, all)
                                 ? "has data here, and stops after the builds and jobs"
                                 : pace.why(new Candidate(ref(task), work(task)), moment.nanos());
-                reasons.computeIfAbsent(why, unused -> new ArrayList<>()).add(task);
+                reasons.computeIfAbsent(why, _ -> new ArrayList<>()).add(task);
             }
         }
         return Stream.concat(

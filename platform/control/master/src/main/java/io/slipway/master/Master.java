@@ -165,14 +165,11 @@ public final class Master implements MasterAccess, AutoCloseable {
     }
 
     private void release(Effect effect) {
-        if (effect instanceof Effect.Note note) {
-            events.log(note.kind(), note.fields().toArray(new String[0]));
-        } else if (effect instanceof Effect.Watch watch) {
-            watchers.start(watch.listener(), watch.state());
-        } else if (effect instanceof Effect.Changed changed) {
-            watchers.tell(changed.change());
-        } else {
-            connections.release(effect);
+        switch (effect) {
+            case Effect.Note note -> events.log(note.kind(), note.fields().toArray(new String[0]));
+            case Effect.Watch watch -> watchers.start(watch.listener(), watch.state());
+            case Effect.Changed changed -> watchers.tell(changed.change());
+            default -> connections.release(effect);
         }
     }
 
@@ -577,13 +574,13 @@ public final class Master implements MasterAccess, AutoCloseable {
 
         @Override
         public void preemptable(Demand demand, Map<AgentId, Resources> leaving, Consumer<Set<AgentId>> receiver) {
-            var unused = query((present, moment) -> present.preemptable(demand, leaving, moment))
+            var _ = query((present, moment) -> present.preemptable(demand, leaving, moment))
                     .thenAccept(receiver);
         }
 
         @Override
         public void fleet(Consumer<Fleet> receiver) {
-            var unused = Master.this.fleet().thenAccept(receiver);
+            var _ = Master.this.fleet().thenAccept(receiver);
         }
     }
 }

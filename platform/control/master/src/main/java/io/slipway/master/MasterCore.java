@@ -313,7 +313,7 @@ final class MasterCore {
             String name =
                     framework == null ? holder.framework() : framework.info().name();
             Map<String, Double> sums =
-                    amounts.computeIfAbsent(new Gauges.Use.By(name, holder.role()), unused -> new HashMap<>());
+                    amounts.computeIfAbsent(new Gauges.Use.By(name, holder.role()), _ -> new HashMap<>());
             scalars.forEach((resource, amount) -> sums.merge(resource, amount.amount(), Double::sum));
             shares.put(holder.role(), state.allocator.share(holder.role()));
         });

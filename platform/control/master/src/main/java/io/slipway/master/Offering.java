@@ -85,7 +85,7 @@ final class Offering {
             for (Grant grant : round.grants()) {
                 Offer offer = offer(grant, null, round.terms());
                 state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
-                offers.computeIfAbsent(offer.frameworkId(), unused -> new ArrayList<>())
+                offers.computeIfAbsent(offer.frameworkId(), _ -> new ArrayList<>())
                         .add(offer);
             }
         }

@@ -73,8 +73,7 @@ final class Reservations {
             apply(agent, conversion, exchange);
             needed.computeIfPresent(framework.id(), (id, earlier) -> withClaims(earlier, exchange.to()));
             state.allocator.charge(holder, agent.id().value(), exchange.to());
-            left.computeIfPresent(
-                    role, (unused, free) -> free.minus(exchange.from()).plus(exchange.to()));
+            left.computeIfPresent(role, (_, free) -> free.minus(exchange.from()).plus(exchange.to()));
             report(framework, conversion, agent.id(), "", exchange.to());
         } catch (IllegalArgumentException e) {
             refuse(framework, conversion, agent.id(), String.valueOf(e.getMessage()));

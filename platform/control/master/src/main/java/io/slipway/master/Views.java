@@ -45,7 +45,7 @@ final class Views {
         for (Framework framework : state.frameworks.all()) {
             for (Task task : state.tasks.present(framework.id())) {
                 if (!task.state().terminal()) {
-                    used.computeIfAbsent(task.agentId(), unused -> new ResourceSum())
+                    used.computeIfAbsent(task.agentId(), _ -> new ResourceSum())
                             .add(task.info().resources());
                 }
             }
@@ -53,9 +53,9 @@ final class Views {
         Map<AgentId, ResourceSum> offered = new HashMap<>();
         Map<FrameworkId, List<OpenOffer>> held = new HashMap<>();
         for (OpenOffer open : state.offers.all()) {
-            held.computeIfAbsent(open.offer().frameworkId(), unused -> new ArrayList<>())
+            held.computeIfAbsent(open.offer().frameworkId(), _ -> new ArrayList<>())
                     .add(open);
-            offered.computeIfAbsent(open.offer().agentId(), unused -> new ResourceSum())
+            offered.computeIfAbsent(open.offer().agentId(), _ -> new ResourceSum())
                     .add(open.offer().resources());
         }
         return new MasterView(

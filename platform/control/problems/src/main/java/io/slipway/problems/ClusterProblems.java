@@ -85,7 +85,7 @@ public final class ClusterProblems {
     }
 
     private void repeat(Inspector mine, Duration pause) {
-        EventLoop.Timer unused = loop.schedule(pause, () -> {
+        EventLoop.Timer _ = loop.schedule(pause, () -> {
             if (mine.equals(inspector)) {
                 round().exceptionally(failure -> {
                             LoggerFactory.getLogger(ClusterProblems.class)
@@ -104,7 +104,7 @@ public final class ClusterProblems {
             return CompletableFuture.completedFuture(PERIOD);
         }
         CompletableFuture<Void> answered = mine.ask();
-        EventLoop.Timer unused = loop.schedule(ANSWER_LIMIT, () -> answered.complete(null));
+        EventLoop.Timer _ = loop.schedule(ANSWER_LIMIT, () -> answered.complete(null));
         return answered.handleAsync((done, failure) -> mine.equals(inspector) ? publish(mine) : PERIOD, loop);
     }
 
@@ -114,7 +114,7 @@ public final class ClusterProblems {
         List<OpenProblems.Change> changes = stored.changesTo(mine.open());
         if (!changes.isEmpty()) {
             // Before anybody sees the list, so that what others record about a problem follows it in the log.
-            var unused = shell.submitNow((core, now) -> new Decision<>(changes, List.of(), true));
+            var _ = shell.submitNow((core, now) -> new Decision<>(changes, List.of(), true));
         }
         latest = Optional.of(result).filter(any -> shell.isLeading());
         announce(result.changes());

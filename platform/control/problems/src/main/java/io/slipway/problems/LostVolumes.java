@@ -56,7 +56,7 @@ final class LostVolumes {
         if (count > 1 || (count == 1 && open.test(all))) {
             found.add(finding(all));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static Problem problem(VolumeLocation volume) {

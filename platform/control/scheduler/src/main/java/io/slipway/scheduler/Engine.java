@@ -130,7 +130,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
 
     void release(VolumeHolds.Hold hold) {
         inTerm(present -> present.data().holds().remove(hold));
-        var unused = submit(builder -> {
+        var _ = submit(builder -> {
             inTerm(Term::checkVolumes);
             return Decision.reply(true);
         });
@@ -244,7 +244,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
         if (!leading || ending.isEmpty() || loop.clock().nanoTime() >= deadline) {
             left.complete(ending);
         } else {
-            EventLoop.Timer unused = loop.schedule(KILL_CHECK_INTERVAL, () -> awaitKills(deadline, left));
+            EventLoop.Timer _ = loop.schedule(KILL_CHECK_INTERVAL, () -> awaitKills(deadline, left));
         }
     }
 
@@ -323,6 +323,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore> {
     }
 
     /** On a follower, publishes the state that the log has delivered so far. */
+    @SuppressWarnings("ReferenceEquality") // snapshots share what has not changed
     private void refreshOnFollower() {
         if (leading) {
             return;

@@ -113,7 +113,7 @@ final class MasterSession implements MasterConnection.Handler {
                 context.connectors()::budget,
                 source -> new PriorityReporter(loop, context.gateway(), source, this::sendInOrder));
         launchQueue.onChange(priorities::changed);
-        EventLoop.Timer unused = loop.every(BUDGET_CHECK_INTERVAL, priorities::checkBudgets);
+        EventLoop.Timer _ = loop.every(BUDGET_CHECK_INTERVAL, priorities::checkBudgets);
     }
 
     void open() {

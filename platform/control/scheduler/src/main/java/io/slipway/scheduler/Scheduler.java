@@ -209,7 +209,7 @@ public final class Scheduler implements AutoCloseable {
     /** Lets the instances of {@link VolumeOperations#stop} start again. */
     public void release(VolumeHolds.Hold hold) {
         engine.release(hold);
-        CompletableFuture<Boolean> unused = engine.resetDelay(hold.app());
+        CompletableFuture<Boolean> _ = engine.resetDelay(hold.app());
     }
 
     /** Where the checks of releases send their queries and commands. */
@@ -391,7 +391,7 @@ public final class Scheduler implements AutoCloseable {
         public CompletableFuture<Boolean> pause(PathId app, int index, boolean pause, Options options) {
             return engine.submit(
                             builder -> new TaskOperations(new Deployer(builder, ids)).pause(app, index, pause, options))
-                    .thenCompose(changed -> engine.resetDelay(app).thenApply(unused -> changed));
+                    .thenCompose(changed -> engine.resetDelay(app).thenApply(_ -> changed));
         }
 
         @Override

@@ -196,7 +196,7 @@ final class Term {
             return reply;
         }
         reconcileLoop.run();
-        return publishWhenDurable().thenCompose(unused -> reply);
+        return publishWhenDurable().thenCompose(_ -> reply);
     }
 
     private DeploymentReconciler.Left reconcileRound(Set<PathId> apps, Set<String> deployments, Instant connectedAt) {
@@ -278,7 +278,7 @@ final class Term {
     }
 
     private void publish() {
-        CompletableFuture<Boolean> unused = publishWhenDurable();
+        CompletableFuture<Boolean> _ = publishWhenDurable();
     }
 
     private CompletableFuture<Boolean> publishWhenDurable() {

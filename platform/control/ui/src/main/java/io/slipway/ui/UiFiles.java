@@ -32,7 +32,7 @@ final class UiFiles {
     /** Followed by the hash. */
     static final String ASSETS = "/ui/assets/";
 
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.27.2/";
+    private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0/";
     private static final String HTM = "/META-INF/resources/_static/htm/3.1.1/";
     /** The resources of the names in the import map. */
     private static final Map<String, String> LIBRARIES = Map.of(

@@ -101,7 +101,7 @@ record AgentVolumes(String host, CompletionStage<Optional<HttpHandler>> route) {
 
         @Override
         public void close() {
-            CompletableFuture<?> unused = send("DELETE", "", new byte[0]);
+            CompletableFuture<?> _ = send("DELETE", "", new byte[0]);
         }
     }
 }

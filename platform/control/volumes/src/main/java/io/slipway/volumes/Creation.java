@@ -68,7 +68,7 @@ final class Creation extends TransferCore {
                 name(node(fleet, kept.get().agentId()), kept.get().name());
             } else {
                 Node node = node(fleet, order.to());
-                var unused = NodeChoice.admitted(fleet, group, List.of(node));
+                var _ = NodeChoice.admitted(fleet, group, List.of(node));
                 fill(new Agent(node.agentId().value(), node.hostname()), source, () -> name(node, null));
             }
         });

@@ -55,31 +55,27 @@ final class TransferShell {
     }
 
     private void perform(Effect effect) {
-        if (effect instanceof Question<?> question) {
-            var unused = CompletableFuture.completedFuture(question)
-                    .thenCompose(this::ask)
-                    .whenCompleteAsync(
-                            (answer, failure) -> step(() -> failure == null
-                                    ? core.answered(answer)
-                                    : core.failed(String.valueOf(
-                                            Failures.cause(failure).getMessage()))),
-                            catalog.executor());
-        } else if (effect instanceof Effect.Close close) {
-            Objects.requireNonNull(sessions.remove(close.session())).close();
-        } else if (effect instanceof Effect.Share share) {
-            transfer.open(session(share.session()));
-        } else if (effect instanceof Effect.Release release) {
-            catalog.scheduler().release(release.hold());
-        } else if (effect instanceof Effect.Include include) {
-            transfer.include(include.owners());
-        } else if (effect instanceof Effect.Progress progress) {
-            transfer.step(progress.message());
-        } else if (effect instanceof Effect.Copied copied) {
-            transfer.copied(copied.bytes());
-        } else if (effect instanceof Effect.Event event) {
-            context.events().log(event.type(), event.fields().toArray(String[]::new));
-        } else {
-            end((Effect.End) effect);
+        switch (effect) {
+            case Question<?> question -> {
+                var _ = CompletableFuture.completedFuture(question)
+                        .thenCompose(this::ask)
+                        .whenCompleteAsync(
+                                (answer, failure) -> step(() -> failure == null
+                                        ? core.answered(answer)
+                                        : core.failed(String.valueOf(
+                                                Failures.cause(failure).getMessage()))),
+                                catalog.executor());
+            }
+            case Effect.Close close ->
+                Objects.requireNonNull(sessions.remove(close.session())).close();
+            case Effect.Share share -> transfer.open(session(share.session()));
+            case Effect.Release release -> catalog.scheduler().release(release.hold());
+            case Effect.Include include -> transfer.include(include.owners());
+            case Effect.Progress progress -> transfer.step(progress.message());
+            case Effect.Copied copied -> transfer.copied(copied.bytes());
+            case Effect.Event event ->
+                context.events().log(event.type(), event.fields().toArray(String[]::new));
+            case Effect.End end -> end(end);
         }
     }
 
@@ -92,39 +88,35 @@ final class TransferShell {
     }
 
     private CompletableFuture<?> ask(Question<?> question) {
-        if (question instanceof Effect.Watch watch) {
-            return after(watch.pause()).thenApply(over -> transfer.client());
-        } else if (question instanceof Effect.Decide<?> decide) {
-            return catalog.scheduler().volumes(decide.operation());
-        } else if (question instanceof Effect.ReadFleet) {
-            return catalog.master().fleet();
-        } else if (question instanceof Effect.Find find) {
-            return catalog.find(find.path(), false, id -> find.agentId() == null || id.equals(find.agentId()));
-        } else if (question instanceof Effect.FindInEngines find) {
-            return new EngineSearch(catalog).find(find.name());
-        } else if (question instanceof Effect.FindBackup find) {
-            return catalog.backups()
-                    .find(find.backup().app(), find.backup().origin())
-                    .thenApply(stored -> stored.repositoryOf(find.backup().number()));
-        }
-        return askAgent(question);
+        return switch (question) {
+            case Effect.Watch watch -> after(watch.pause()).thenApply(over -> transfer.client());
+            case Effect.Decide<?> decide -> catalog.scheduler().volumes(decide.operation());
+            case Effect.ReadFleet _ -> catalog.master().fleet();
+            case Effect.Find find ->
+                catalog.find(find.path(), false, id -> find.agentId() == null || id.equals(find.agentId()));
+            case Effect.FindInEngines find -> new EngineSearch(catalog).find(find.name());
+            case Effect.FindBackup find ->
+                catalog.backups()
+                        .find(find.backup().app(), find.backup().origin())
+                        .thenApply(stored -> stored.repositoryOf(find.backup().number()));
+            default -> askAgent(question);
+        };
     }
 
     private CompletableFuture<?> askAgent(Question<?> question) {
-        if (question instanceof Effect.Change change) {
-            return agent(change.agent()).call(change.verb(), change.volume(), VolumeCalls.Delete.class);
-        } else if (question instanceof Effect.Open open) {
-            return agent(open.agent()).open(open.verb(), open.call()).thenApply(opened -> {
-                Effect.Session session = new Effect.Session(open.agent(), opened.id());
-                sessions.put(session, opened);
-                return session;
-            });
-        } else if (question instanceof Effect.Read read) {
-            return session(read.session()).read(read.from());
-        } else if (question instanceof Effect.Offer offer) {
-            return session(offer.session()).offer(offer.bytes());
-        }
-        return session(((Effect.Install) question).session()).install();
+        return switch (question) {
+            case Effect.Change change ->
+                agent(change.agent()).call(change.verb(), change.volume(), VolumeCalls.Delete.class);
+            case Effect.Open open ->
+                agent(open.agent()).open(open.verb(), open.call()).thenApply(opened -> {
+                    Effect.Session session = new Effect.Session(open.agent(), opened.id());
+                    sessions.put(session, opened);
+                    return session;
+                });
+            case Effect.Read read -> session(read.session()).read(read.from());
+            case Effect.Offer offer -> session(offer.session()).offer(offer.bytes());
+            default -> session(((Effect.Install) question).session()).install();
+        };
     }
 
     private CompletableFuture<?> after(Duration pause) {
@@ -132,7 +124,7 @@ final class TransferShell {
             return CompletableFuture.allOf();
         }
         CompletableFuture<Boolean> over = new CompletableFuture<>();
-        EventLoop.Timer unused = context.loop().schedule(pause, () -> over.complete(true));
+        EventLoop.Timer _ = context.loop().schedule(pause, () -> over.complete(true));
         return over;
     }
 

@@ -119,7 +119,7 @@ public final class AgentNode implements Node {
             LOG.warn("{}; the agent runs nevertheless", e.getMessage());
         }
         LOG.info("agent ready at {}, connecting to {}", ports.url(), settings.masters());
-        CompletableFuture<?> unused = agent.id().whenComplete((id, refusal) -> {
+        CompletableFuture<?> _ = agent.id().whenComplete((id, refusal) -> {
             if (refusal != null) {
                 onFailure.accept(Daemon.Failure.refused(String.valueOf(refusal.getMessage())));
             }

@@ -1,10 +1,10 @@
 package io.slipway.node.agent;
 
-import io.slipway.runtime.jdk.JdkCopy;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.jdk.JdkCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

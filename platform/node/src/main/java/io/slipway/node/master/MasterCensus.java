@@ -34,7 +34,7 @@ record MasterCensus(Foundation base, Master master, Scheduler scheduler) impleme
 
     @Override
     public void checkAttribute(String name, String value) {
-        Attributes unused = parse(Map.of(name, value));
+        Attributes _ = parse(Map.of(name, value));
     }
 
     @Override

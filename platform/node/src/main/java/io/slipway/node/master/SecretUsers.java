@@ -40,7 +40,7 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
             SchedulerSnapshot snapshot = scheduler.snapshot();
             Map<String, List<SecretUser>> users = new HashMap<>();
             BiConsumer<String, SecretUser> add = (path, user) ->
-                    users.computeIfAbsent(path, unused -> new ArrayList<>()).add(user);
+                    users.computeIfAbsent(path, _ -> new ArrayList<>()).add(user);
             root.allRunSpecs().forEach(spec -> uses(spec, snapshot, secrets).forEach(add));
             for (JobEntry entry : state.jobs().values()) {
                 entry.job().run().secretSources().stream()

@@ -75,7 +75,7 @@ public final class MasterHost implements MasterEndpoint {
         MemoryLog present = log;
         if (master != null && present != null) {
             present.loseLeadership(faults.below(3));
-            SimulatedTime.Event unused = time.after(faults.between(1, 5_000), present::lead);
+            SimulatedTime.Event _ = time.after(faults.between(1, 5_000), present::lead);
         }
     }
 

@@ -135,13 +135,13 @@ public final class MasterNode implements MasterEndpoint {
     public void stop() {
         if (process != null) {
             process.log.handOver();
-            SimulatedTime.Event unused = world.time().after(Duration.ofMillis(200), this::crash);
+            SimulatedTime.Event _ = world.time().after(Duration.ofMillis(200), this::crash);
         }
     }
 
     /** Restarts it after a delay if it is down. */
     public void startAfter(Duration pause) {
-        SimulatedTime.Event unused = world.time().after(pause, this::start);
+        SimulatedTime.Event _ = world.time().after(pause, this::start);
     }
 
     /** The whole process pauses for a time. */

@@ -133,7 +133,7 @@ public final class Network {
 
         private void breakOff(MasterEndpoint master) {
             List<Link> broken =
-                    own.stream().filter(link -> link.master == master).toList();
+                    own.stream().filter(link -> link.master.equals(master)).toList();
             broken.forEach(link -> link.connection.interrupt());
             own.removeAll(broken);
             all.removeAll(broken);
@@ -187,10 +187,10 @@ public final class Network {
     /** A master's process crashed. */
     void crashed(MasterEndpoint master) {
         all.removeIf(link -> {
-            if (link.master == master) {
+            if (link.master.equals(master)) {
                 link.connection.masterCrashed();
             }
-            return link.master == master || link.connection.isClosed();
+            return link.master.equals(master) || link.connection.isClosed();
         });
     }
 

@@ -107,7 +107,7 @@ public final class ServiceNodes {
     }
 
     private void after(Runnable action) {
-        SimulatedTime.Event unused = world.time().after(world.faults().between(1, 20), action);
+        SimulatedTime.Event _ = world.time().after(world.faults().between(1, 20), action);
     }
 
     /** A connection of the leader to the task at this address. */
@@ -171,7 +171,7 @@ public final class ServiceNodes {
                 : request.path().substring(request.path().lastIndexOf('/') + 1);
         String key = task.info().taskId() + " " + step;
         if (starts && operations.putIfAbsent(key, "RUNNING") == null) {
-            SimulatedTime.Event unused = world.time().after(OPERATION, () -> end(task, key, step));
+            SimulatedTime.Event _ = world.time().after(OPERATION, () -> end(task, key, step));
         }
         String status = operations.get(key);
         return status == null

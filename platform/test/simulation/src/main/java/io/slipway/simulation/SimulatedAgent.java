@@ -121,7 +121,7 @@ public final class SimulatedAgent {
     private void startMeasuring() {
         if (lending != null && loop != null) {
             lending.restarted();
-            EventLoop.Timer unused = loop.every(lending.period(), this::measure);
+            EventLoop.Timer _ = loop.every(lending.period(), this::measure);
         }
     }
 

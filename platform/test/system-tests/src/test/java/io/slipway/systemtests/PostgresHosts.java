@@ -77,7 +77,7 @@ final class PostgresHosts implements AutoCloseable {
                 mirror.resolve("settings.xml"),
                 "<settings><mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf><url>" + mirror.toUri()
                         + "</url></mirror></mirrors></settings>");
-        for (String line : Files.readAllLines(Checkout.path("universe-packages/packages/P/postgresql/1/node.lock"))) {
+        for (String line : Files.readAllLines(Checkout.path("universe-packages/packages/P/postgresql/2/node.lock"))) {
             String[] parts = line.split("[: ]", -1); // group, artifact, version, checksum, size
             if (parts.length == 5) {
                 String jar = parts[1] + "-" + parts[2] + ".jar";

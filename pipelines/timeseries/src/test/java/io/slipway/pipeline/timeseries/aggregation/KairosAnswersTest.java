@@ -159,6 +159,7 @@ class KairosAnswersTest {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '~',
             delimiter = '|',
             value = {
                 "'start_absolute':1445208600000,'end_absolute':1445212200000|5",

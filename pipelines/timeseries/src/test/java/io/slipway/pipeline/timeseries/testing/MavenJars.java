@@ -8,28 +8,23 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.maven.model.building.DefaultModelProcessor;
-import org.apache.maven.model.io.DefaultModelReader;
-import org.apache.maven.model.locator.DefaultModelLocator;
-import org.apache.maven.model.superpom.DefaultSuperPomProvider;
-import org.apache.maven.repository.internal.MavenRepositorySystemUtils;
 import org.apache.maven.settings.Mirror;
 import org.apache.maven.settings.Settings;
 import org.apache.maven.settings.building.DefaultSettingsBuilderFactory;
 import org.apache.maven.settings.building.DefaultSettingsBuildingRequest;
 import org.apache.maven.settings.building.SettingsBuildingException;
-import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.RepositorySystemSession.CloseableSession;
+import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.graph.Dependency;
-import org.eclipse.aether.repository.LocalRepository;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.supplier.RepositorySystemSupplier;
-import org.eclipse.aether.util.artifact.JavaScopes;
+import org.eclipse.aether.supplier.SessionBuilderSupplier;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
 import org.eclipse.aether.util.repository.DefaultMirrorSelector;
 
@@ -49,12 +44,12 @@ public final class MavenJars {
 
     private static String resolve(List<String> coordinates) {
         RepositorySystem system = new RepositorySystemSupplier().get();
-        DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession();
+        SessionBuilder session = new SessionBuilderSupplier(system).get();
         Settings settings = settings();
         String folder = System.getProperty("maven.repo.local", settings.getLocalRepository());
         Path local = folder == null ? Path.of(System.getProperty("user.home"), ".m2", "repository") : Path.of(folder);
-        session.setLocalRepositoryManager(
-                system.newLocalRepositoryManager(session, new LocalRepository(local.toFile())));
+        session.withLocalRepositoryBaseDirectories(local);
+        session.setConfigProperty("aether.remoteRepositoryFilter.prefixes", false);
         session.setIgnoreArtifactDescriptorRepositories(true);
         // Profiles of POMs use java.version: without it, the POM is invalid and its dependencies are silently ignored.
         session.setSystemProperties(System.getProperties());
@@ -71,16 +66,16 @@ public final class MavenJars {
         }
         session.setMirrorSelector(mirrors);
         var collect = new CollectRequest();
-        collect.setRepositories(system.newResolutionRepositories(session, List.of(central())));
-        coordinates.forEach(c -> collect.addDependency(new Dependency(new DefaultArtifact(c), JavaScopes.RUNTIME)));
-        var filter = DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME, JavaScopes.COMPILE);
-        try {
+        coordinates.forEach(c -> collect.addDependency(new Dependency(new DefaultArtifact(c), "runtime")));
+        var filter = DependencyFilterUtils.classpathFilter("runtime", "compile");
+        try (CloseableSession built = session.build()) {
+            collect.setRepositories(system.newResolutionRepositories(built, List.of(central())));
             return system
-                    .resolveDependencies(session, new DependencyRequest(collect, filter))
+                    .resolveDependencies(built, new DependencyRequest(collect, filter))
                     .getArtifactResults()
                     .stream()
                     .map(ArtifactResult::getArtifact)
-                    .map(artifact -> artifact.getFile().getPath())
+                    .map(artifact -> artifact.getPath().toString())
                     .collect(Collectors.joining(File.pathSeparator));
         } catch (DependencyResolutionException e) {
             throw new IllegalStateException("cannot resolve " + coordinates + ": " + e.getMessage(), e);
@@ -89,15 +84,7 @@ public final class MavenJars {
 
     /** Maven's default repository. */
     private static RemoteRepository central() {
-        var processor = new DefaultModelProcessor()
-                .setModelLocator(new DefaultModelLocator())
-                .setModelReader(new DefaultModelReader());
-        var repository = new DefaultSuperPomProvider()
-                .setModelProcessor(processor)
-                .getSuperModel("4.0.0")
-                .getRepositories()
-                .get(0);
-        return new RemoteRepository.Builder(repository.getId(), "default", repository.getUrl()).build();
+        return new RemoteRepository.Builder("central", "default", "https://repo.maven.apache.org/maven2").build();
     }
 
     private static Settings settings() {

@@ -60,7 +60,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
         JsonNode found = engine.get(path);
         Subnet subnet = Subnet.parse(found.at("/IPAM/Config/0/Subnet").asText());
         if (!found.path("Labels").has("slipway.gateway")) {
-            JsonNode unused = engine.send(Engine.Call.of("DELETE", path));
+            JsonNode _ = engine.send(Engine.Call.of("DELETE", path));
             request.putObject("Labels").put("slipway.gateway", folder.toString());
             request.withArray("/IPAM/Config")
                     .addObject()
@@ -101,7 +101,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
         ObjectNode endpoint = Json.object().put("MacAddress", "02:53:00:00:00:02");
         endpoint.putObject("IPAMConfig").put("IPv4Address", subnet.gateway());
         connect(name, endpoint);
-        JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + name + "/start"));
+        JsonNode _ = engine.send(Engine.Call.of("POST", "/containers/" + name + "/start"));
     }
 
     private ObjectNode hostConfig() throws IOException {
@@ -147,7 +147,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
         // Without a tag, the engine would pull all of them.
         String image = given.isBlank() ? JAVA_IMAGE : given.matches(".*:[^/]+") ? given : given + ":latest";
         if (engine.find("/images/" + image + "/json").isEmpty()) {
-            long unused = engine.within(
+            long _ = engine.within(
                     PULL_LIMIT,
                     Engine.Call.of("POST", "/images/create?fromImage=" + Engine.encode(image)),
                     new PullProgress()::read);
@@ -164,7 +164,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
 
     /** Podman answers some requests with plain text. */
     private void post(String path, JsonNode request) throws EngineException {
-        byte[] unused = engine.within(Engine.TIMEOUT, Engine.Call.post(path, request), InputStream::readAllBytes);
+        byte[] _ = engine.within(Engine.TIMEOUT, Engine.Call.post(path, request), InputStream::readAllBytes);
     }
 
     boolean runs() throws EngineException {
@@ -184,7 +184,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
                     return false;
                 }
                 // The holder of a network, whose removal may have begun.
-                boolean unused = Retry.every(Duration.ofMillis(500))
+                boolean _ = Retry.every(Duration.ofMillis(500))
                         .attempts(20)
                         .call(
                                 () -> {
@@ -195,7 +195,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
             }
         }
         engine.remove(name);
-        JsonNode unused = engine.send(Engine.Call.of("DELETE", "/networks/" + name));
+        JsonNode _ = engine.send(Engine.Call.of("DELETE", "/networks/" + name));
         return true;
     }
 }

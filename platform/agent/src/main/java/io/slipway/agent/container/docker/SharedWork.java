@@ -83,7 +83,7 @@ final class SharedWork {
                 all = List.copyOf(waiting.keySet());
             }
             for (CompletableFuture<Void> one : all) {
-                boolean unused = failure == null ? one.complete(null) : one.completeExceptionally(failure);
+                boolean _ = failure == null ? one.complete(null) : one.completeExceptionally(failure);
             }
         }
     }

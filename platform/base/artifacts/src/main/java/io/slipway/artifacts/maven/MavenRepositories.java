@@ -12,34 +12,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.maven.model.building.DefaultModelProcessor;
-import org.apache.maven.model.io.DefaultModelReader;
-import org.apache.maven.model.locator.DefaultModelLocator;
-import org.apache.maven.model.superpom.DefaultSuperPomProvider;
-import org.apache.maven.repository.internal.MavenRepositorySystemUtils;
+import org.eclipse.aether.ConfigurationProperties;
 import org.eclipse.aether.DefaultRepositoryCache;
 import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.RepositorySystemSession.CloseableSession;
+import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
 import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.collection.DependencyCollectionException;
 import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyNode;
 import org.eclipse.aether.graph.Exclusion;
-import org.eclipse.aether.impl.RepositorySystemLifecycle;
-import org.eclipse.aether.repository.LocalRepository;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.repository.RepositoryPolicy;
 import org.eclipse.aether.resolution.ArtifactRequest;
 import org.eclipse.aether.resolution.ArtifactResolutionException;
 import org.eclipse.aether.spi.connector.filter.RemoteRepositoryFilterSource;
-import org.eclipse.aether.spi.connector.layout.RepositoryLayoutProvider;
 import org.eclipse.aether.supplier.RepositorySystemSupplier;
+import org.eclipse.aether.supplier.SessionBuilderSupplier;
 import org.eclipse.aether.transfer.ArtifactNotFoundException;
 import org.eclipse.aether.transfer.ChecksumFailureException;
-import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
-import org.eclipse.aether.util.graph.visitor.FilteringDependencyVisitor;
-import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
 import org.eclipse.aether.util.repository.SimpleResolutionErrorPolicy;
 import org.jspecify.annotations.Nullable;
@@ -50,13 +43,14 @@ import org.jspecify.annotations.Nullable;
  * use. Thread-safe.
  */
 public final class MavenRepositories implements AutoCloseable {
+    private static final String RUNTIME = "runtime";
+
     private final MavenConfig config;
     private final Proxies proxies;
     private final BundledArtifacts bundled;
     private @Nullable Connected connected;
 
-    private record Connected(
-            RepositorySystem system, DefaultRepositorySystemSession session, List<RemoteRepository> repositories) {}
+    private record Connected(RepositorySystem system, CloseableSession session, List<RemoteRepository> repositories) {}
 
     /** @param proxies used if the settings have none */
     public MavenRepositories(MavenConfig config, Proxies proxies) {
@@ -87,29 +81,25 @@ public final class MavenRepositories implements AutoCloseable {
         List<Exclusion> exclusions =
                 request.exclusions().stream().map(MavenRepositories::exclusion).toList();
         for (Coordinate root : request.roots()) {
-            collect.addDependency(new Dependency(ResolverCoordinates.of(root), JavaScopes.RUNTIME, false, exclusions));
+            collect.addDependency(new Dependency(ResolverCoordinates.of(root), RUNTIME, false, exclusions));
         }
         try {
             DependencyNode tree = to.system()
                     .collectDependencies(session(to, meter, false, cancellation), collect)
                     .getRoot();
-            PreorderNodeListGenerator nodes = new PreorderNodeListGenerator();
-            tree.accept(
-                    new FilteringDependencyVisitor(nodes, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)));
-            return files(nodes).stream().map(request::inRequestedVersion).toList();
+            return to
+                    .system()
+                    .flattenDependencyNodes(to.session(), tree, DependencyFilterUtils.classpathFilter(RUNTIME))
+                    .stream()
+                    .filter(node -> node.getDependency() != null)
+                    .map(node -> ResolverCoordinates.of(node.getArtifact()))
+                    .filter(coordinate -> !coordinate.extension().equals("pom"))
+                    .map(request::inRequestedVersion)
+                    .toList();
         } catch (DependencyCollectionException e) {
             cancellation.check();
             throw unresolved("cannot resolve " + request, e);
         }
-    }
-
-    private static List<Coordinate> files(PreorderNodeListGenerator nodes) {
-        List<Coordinate> files = new ArrayList<>();
-        nodes.getDependencies(true).stream()
-                .map(dependency -> ResolverCoordinates.of(dependency.getArtifact()))
-                .filter(coordinate -> !coordinate.extension().equals("pom"))
-                .forEach(files::add);
-        return files;
     }
 
     private static Exclusion exclusion(String text) {
@@ -131,8 +121,7 @@ public final class MavenRepositories implements AutoCloseable {
             return to.system()
                     .resolveArtifact(session(to, meter, sizeKnown, cancellation), request)
                     .getArtifact()
-                    .getFile()
-                    .toPath();
+                    .getPath();
         } catch (ArtifactResolutionException e) {
             cancellation.check();
             throw explain(coordinate, e);
@@ -172,7 +161,7 @@ public final class MavenRepositories implements AutoCloseable {
     /** The root cause usually has the clearest message. That of a failed lookup may be only the name of the host. */
     static String message(Throwable failure) {
         Throwable inner = failure;
-        while (inner.getCause() != null && inner.getCause() != inner) {
+        while (inner.getCause() != null) {
             inner = inner.getCause();
         }
         String outer = String.valueOf(failure.getMessage());
@@ -204,9 +193,8 @@ public final class MavenRepositories implements AutoCloseable {
     private Connected connect() {
         RepositorySystem system = new FilteringSupplier(bundled).get();
         MavenSettings settings = MavenSettings.read(config);
-        DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession();
-        session.setLocalRepositoryManager(system.newLocalRepositoryManager(
-                session, new LocalRepository(config.localRepository().toFile())));
+        SessionBuilder session = new SessionBuilderSupplier(system).get();
+        session.withLocalRepositoryBaseDirectories(config.localRepository());
         session.setCache(new DefaultRepositoryCache());
         session.setIgnoreArtifactDescriptorRepositories(true);
         // POMs have profiles for the Java version and the operating system; without these properties a POM would be
@@ -216,50 +204,45 @@ public final class MavenRepositories implements AutoCloseable {
         session.setResolutionErrorPolicy(new SimpleResolutionErrorPolicy(false, false));
         session.setOffline(settings.offline());
         Map<String, Object> options = new LinkedHashMap<>();
-        options.put("aether.dependencyCollector.impl", "bf");
         options.put(
-                "aether.connector.connectTimeout",
+                ConfigurationProperties.CONNECT_TIMEOUT,
                 Math.toIntExact(config.connect().toMillis()));
         options.put(
-                "aether.connector.requestTimeout",
+                ConfigurationProperties.REQUEST_TIMEOUT,
                 Math.toIntExact(config.stall().toMillis()));
         options.put("aether.connector.basic.threads", 8);
+        // The order of locks. It decides which of two jars with the same name is renamed.
+        options.put(
+                ConfigurationProperties.REPOSITORY_SYSTEM_DEPENDENCY_VISITOR,
+                ConfigurationProperties.REPOSITORY_SYSTEM_DEPENDENCY_VISITOR_PREORDER);
         options.putAll(settings.connections());
         session.setConfigProperties(options);
         settings.configure(session, new EnvironmentProxies(proxies));
         List<RemoteRepository> raw = new ArrayList<>(settings.repositories());
-        raw.addAll(defaults());
-        return new Connected(system, session, system.newResolutionRepositories(session, raw));
+        raw.add(central());
+        CloseableSession built = session.build();
+        return new Connected(system, built, system.newResolutionRepositories(built, raw));
     }
 
-    /** The default repositories of every Maven build, from Maven's own super POM. */
-    private static List<RemoteRepository> defaults() {
-        return new DefaultSuperPomProvider()
-                        .setModelProcessor(new DefaultModelProcessor()
-                                .setModelLocator(new DefaultModelLocator())
-                                .setModelReader(new DefaultModelReader()))
-                        .getSuperModel("4.0.0")
-                        .getRepositories()
-                        .stream()
-                        .map(given -> new RemoteRepository.Builder(given.getId(), "default", given.getUrl())
-                                .setReleasePolicy(new RepositoryPolicy(
-                                        true,
-                                        RepositoryPolicy.UPDATE_POLICY_DAILY,
-                                        RepositoryPolicy.CHECKSUM_POLICY_FAIL))
-                                .setSnapshotPolicy(new RepositoryPolicy(false, null, null))
-                                .build())
-                        .toList();
+    /** The default repository of every Maven build. */
+    private static RemoteRepository central() {
+        return new RemoteRepository.Builder("central", "default", "https://repo.maven.apache.org/maven2")
+                .setReleasePolicy(new RepositoryPolicy(
+                        true, RepositoryPolicy.UPDATE_POLICY_DAILY, RepositoryPolicy.CHECKSUM_POLICY_FAIL))
+                .setSnapshotPolicy(new RepositoryPolicy(false, null, null))
+                .build();
     }
 
     @Override
     public synchronized void close() {
         if (connected != null) {
-            connected.system().shutdown();
+            connected.session().close();
+            connected.system().close();
             connected = null;
         }
     }
 
-    /** Maven's resolver with our filter for the own group. */
+    /** Maven's resolver with our filter for the own group, and without those that ask repositories for their lists. */
     private static final class FilteringSupplier extends RepositorySystemSupplier {
         private final BundledArtifacts bundled;
 
@@ -268,12 +251,8 @@ public final class MavenRepositories implements AutoCloseable {
         }
 
         @Override
-        protected Map<String, RemoteRepositoryFilterSource> getRemoteRepositoryFilterSources(
-                RepositorySystemLifecycle lifecycle, RepositoryLayoutProvider layouts) {
-            Map<String, RemoteRepositoryFilterSource> sources =
-                    new LinkedHashMap<>(super.getRemoteRepositoryFilterSources(lifecycle, layouts));
-            sources.put("bundled", session -> bundled);
-            return sources;
+        protected Map<String, RemoteRepositoryFilterSource> createRemoteRepositoryFilterSources() {
+            return Map.of("bundled", _ -> bundled);
         }
     }
 }

@@ -20,7 +20,8 @@ import org.apache.maven.settings.crypto.DefaultSettingsDecrypter;
 import org.apache.maven.settings.crypto.DefaultSettingsDecryptionRequest;
 import org.apache.maven.settings.crypto.SettingsDecryptionResult;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
-import org.eclipse.aether.DefaultRepositorySystemSession;
+import org.eclipse.aether.ConfigurationProperties;
+import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
 import org.eclipse.aether.repository.Authentication;
 import org.eclipse.aether.repository.ProxySelector;
 import org.eclipse.aether.repository.RemoteRepository;
@@ -89,7 +90,7 @@ final class MavenSettings {
     }
 
     /** Configures mirrors, proxies (or {@code otherProxies} if there are none) and credentials. */
-    void configure(DefaultRepositorySystemSession session, ProxySelector otherProxies) {
+    void configure(SessionBuilder session, ProxySelector otherProxies) {
         DefaultMirrorSelector mirrors = new DefaultMirrorSelector();
         for (Mirror mirror : settings.getMirrors()) {
             mirrors.add(
@@ -141,13 +142,13 @@ final class MavenSettings {
             if (server.getConfiguration() instanceof Xpp3Dom configuration) {
                 Map<String, String> headers = headers(configuration.getChild("httpHeaders"));
                 if (!headers.isEmpty()) {
-                    options.put("aether.connector.http.headers." + server.getId(), headers);
+                    options.put(ConfigurationProperties.HTTP_HEADERS + "." + server.getId(), headers);
                 }
                 for (String name : List.of("connectTimeout", "requestTimeout")) {
                     Xpp3Dom limit = configuration.getChild(name);
                     if (limit != null && limit.getValue().strip().matches("[0-9]{1,9}")) {
                         options.put(
-                                "aether.connector." + name + "." + server.getId(),
+                                "aether.transport.http." + name + "." + server.getId(),
                                 Integer.valueOf(limit.getValue().strip()));
                     }
                 }

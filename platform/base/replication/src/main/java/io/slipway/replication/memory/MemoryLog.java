@@ -229,7 +229,7 @@ public final class MemoryLog implements ReplicatedLog {
             return;
         }
         long begun = epoch;
-        var unused = flusher.schedule(commitDelay.get(), () -> {
+        var _ = flusher.schedule(commitDelay.get(), () -> {
             synchronized (disk) {
                 if (begun == epoch && !ended) {
                     flushed();

@@ -351,7 +351,7 @@ final class CommitPipeline {
         Map<Channel, List<Appends.Unit>> byChannel = new LinkedHashMap<>();
         for (Appends.Unit unit : own) {
             control.apply(unit.channel.name(), unit.records, in);
-            byChannel.computeIfAbsent(unit.channel, unused -> new ArrayList<>()).add(unit);
+            byChannel.computeIfAbsent(unit.channel, _ -> new ArrayList<>()).add(unit);
             snapshots.committed(unit, applied);
         }
         byChannel.forEach(this::answer);
@@ -431,7 +431,7 @@ final class CommitPipeline {
             keys.writeWith(keys.committed(), 0);
             if (empty && control.founding(true)) {
                 cipher.keys().forEach(newer -> keys.writeWith(newer, 0));
-                var unused = raiseLevel();
+                var _ = raiseLevel();
             }
             LOG.info("became leader in term {} at entry {}", newTerm, applied.index());
             migration

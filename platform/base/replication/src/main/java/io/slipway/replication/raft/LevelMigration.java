@@ -40,7 +40,7 @@ record LevelMigration(RaftLogConfig config, int level, Path backups) {
         Path file = backups.resolve("format-level-" + found + ".backup");
         LOG.info("raising the log from format level {} to {}: writing the backup {}", found, level, file);
         save(backup.encode(Optional.of(config.cipher())), file, found);
-        var unused = pipeline.raiseLevel(term, level)
+        var _ = pipeline.raiseLevel(term, level)
                 .thenRun(
                         () -> LOG.info("raised the log to format level {}; {} has the state from before", level, file));
     }

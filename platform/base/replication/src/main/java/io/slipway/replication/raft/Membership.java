@@ -131,7 +131,7 @@ final class Membership {
                         follower.silentMs()));
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** Who leads, or what to do so that a member can lead, as a message. */
@@ -249,7 +249,7 @@ final class Membership {
                     }
                     return came ? before : adding(what, added).apply(before);
                 })
-                .thenCompose(unused -> isMember(removed) ? remove(removed) : CompletableFuture.completedFuture(null));
+                .thenCompose(_ -> isMember(removed) ? remove(removed) : CompletableFuture.completedFuture(null));
     }
 
     private CompletableFuture<Void> replaceByItself(RaftLogConfig.Member added) {
@@ -262,8 +262,8 @@ final class Membership {
                     introduce(what, added, IdentityService.Client::who);
                     return before;
                 })
-                .thenCompose(unused -> isMember(removed) ? remove(removed) : CompletableFuture.completedFuture(null))
-                .thenCompose(unused -> add(added));
+                .thenCompose(_ -> isMember(removed) ? remove(removed) : CompletableFuture.completedFuture(null))
+                .thenCompose(_ -> add(added));
     }
 
     /** Whether this is a member; not if an earlier attempt was interrupted. */

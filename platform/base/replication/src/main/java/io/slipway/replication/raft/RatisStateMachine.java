@@ -246,7 +246,9 @@ final class RatisStateMachine extends BaseStateMachine {
         @Override
         public @Nullable SnapshotInfo getLatestSnapshot() {
             Position latest = snapshot;
-            return latest.index() < 0 ? null : new Info(TermIndex.valueOf(latest.term(), latest.index()), folder);
+            return latest.index() < 0
+                    ? null
+                    : new StoredSnapshot(TermIndex.valueOf(latest.term(), latest.index()), folder);
         }
 
         @Override
@@ -270,12 +272,12 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
-    private static final class Info implements SnapshotInfo {
+    private static final class StoredSnapshot implements SnapshotInfo {
         private final TermIndex at;
         private final LogFolder folder;
         private @Nullable List<FileInfo> files;
 
-        Info(TermIndex at, LogFolder folder) {
+        StoredSnapshot(TermIndex at, LogFolder folder) {
             this.at = at;
             this.folder = folder;
         }

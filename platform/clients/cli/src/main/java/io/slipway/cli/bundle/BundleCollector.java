@@ -115,7 +115,7 @@ final class BundleCollector {
         }
         for (String image : needs.images()) {
             try {
-                ImageName unused = ImageName.parse(image);
+                ImageName _ = ImageName.parse(image);
             } catch (IllegalArgumentException e) {
                 throw new CommandException("package '" + name + "': " + e.getMessage() + ".");
             }

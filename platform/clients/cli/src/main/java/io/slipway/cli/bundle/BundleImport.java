@@ -72,7 +72,7 @@ final class BundleImport extends ApiCommand {
             Optional<String> known = knownAs(URI + bundle.id(), wanted);
             send(bundle);
             if (known.isEmpty()) {
-                List<Json> unused = client().packages().addRepository(wanted, URI + bundle.id(), -1);
+                List<Json> _ = client().packages().addRepository(wanted, URI + bundle.id(), -1);
             }
             awaitCopies(bundle.id());
             print(bundle, known.orElse(wanted), known.isPresent());
@@ -128,7 +128,7 @@ final class BundleImport extends ApiCommand {
                 .filter(master -> master.silentMs().orElse(0) < SILENT_MS_MAX)
                 .map(Master::id)
                 .toList();
-        String unused = new Poller(context())
+        String _ = new Poller(context())
                 .until(
                         "the copies on all masters",
                         timeout,

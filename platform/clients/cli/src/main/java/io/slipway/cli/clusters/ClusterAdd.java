@@ -158,7 +158,7 @@ final class ClusterAdd implements Runnable {
         AtomicReference<List<URI>> named = new AtomicReference<>(List.of());
         Optional<SSLContext> tls = pem.map(CaCertificates::context);
         try {
-            var unused = new SlipwayClient(anyMaster(
+            var _ = new SlipwayClient(anyMaster(
                             one -> new LearningTransport(context.transports().to(one, tls), one, List::of, named::set)))
                     .accounts()
                     .authority();

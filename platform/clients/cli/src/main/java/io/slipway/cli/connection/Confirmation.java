@@ -21,7 +21,7 @@ public final class Confirmation {
 
     /** @param context has the input and the terminal */
     public Confirmation(Context context) {
-        this(context, context.in() == System.in && Terminal.inputIsTyped());
+        this(context, context.in().equals(System.in) && Terminal.inputIsTyped());
     }
 
     /** @param typed whether the input is typed */

@@ -110,7 +110,7 @@ public record Context(
     /** Asks for a secret without showing it; empty if there is no terminal. */
     @SuppressWarnings("SystemConsoleNull") // from Java 22 on there may be a console without a terminal
     public Optional<String> typed(String prompt) {
-        Console console = in == System.in && Terminal.inputIsTyped() ? System.console() : null;
+        Console console = in.equals(System.in) && Terminal.inputIsTyped() ? System.console() : null;
         char[] typed = console == null ? null : console.readPassword("%s: ", prompt);
         return Optional.ofNullable(typed).map(String::new);
     }

@@ -94,7 +94,7 @@ public final class FailoverTransport implements HttpTransport {
                     .completeOnTimeout(false, PING_PATIENCE_MS, TimeUnit.MILLISECONDS)
                     .join();
         }
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 CompletableFuture.allOf(pings.toArray(CompletableFuture[]::new)).thenRun(() -> first.complete(0));
         return first.completeOnTimeout(0, PING_LIMIT_MS, TimeUnit.MILLISECONDS).join();
     }

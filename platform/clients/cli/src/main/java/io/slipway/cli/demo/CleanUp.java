@@ -53,7 +53,7 @@ final class CleanUp {
                         entry.getValue().get(0).labels().getOrDefault(PACKAGE, ""),
                         entry.getValue(),
                         contents.apply(entry.getValue().get(0))))
-                .sorted(Comparator.comparing(resource -> -packages.indexOf(resource.name())))
+                .sorted(Comparator.comparingInt(resource -> -packages.indexOf(resource.name())))
                 .sorted(Comparator.comparing(resource -> !resource.name().isEmpty()))
                 .toList();
     }

@@ -38,6 +38,6 @@ public final class AppDiff extends ApiCommand {
 
     @Override
     protected void run() {
-        ReleasePreview unused = deployer().compare(source.read(context(), file));
+        ReleasePreview _ = deployer().compare(source.read(context(), file));
     }
 }

@@ -85,6 +85,6 @@ public final class ReleaseOptions {
 
     /** Releases it, or in a dry run previews it. Its events have the result. */
     void run(Deployer.Pending pending) {
-        Event unused = dryRun ? pending.preview() : pending.release();
+        Event _ = dryRun ? pending.preview() : pending.release();
     }
 }

@@ -147,7 +147,7 @@ public final class DiagnoseCommand extends ApiCommand {
 
     private List<Path> homes(LocalDaemons daemons) {
         if (!homes.isEmpty()) {
-            return homes;
+            return List.copyOf(homes);
         }
         List<Path> found = new ArrayList<>(daemons.homes());
         String named = context().environment().get("SLIPWAY_HOME");
@@ -159,7 +159,7 @@ public final class DiagnoseCommand extends ApiCommand {
                 .map(name -> Path.of(user, name))
                 .filter(Files::isDirectory)
                 .forEach(found::add);
-        return found;
+        return List.copyOf(found);
     }
 
     private List<Path> configs(Bundle bundle) {

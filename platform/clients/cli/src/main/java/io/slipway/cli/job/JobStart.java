@@ -95,7 +95,7 @@ final class JobStart extends ApiCommand {
 
     private JobRun ended(JobRun started) {
         String run = started.id();
-        String unused = new Poller(context())
+        String _ = new Poller(context())
                 .until(
                         "run " + run + " of job " + id,
                         timeout,

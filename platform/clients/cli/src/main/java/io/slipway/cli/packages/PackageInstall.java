@@ -166,7 +166,7 @@ final class PackageInstall extends ApiCommand {
     }
 
     private void nameCommands() {
-        var unused = PackageErrors.explained(
+        var _ = PackageErrors.explained(
                 client(), name, () -> client().packages().versions(name));
         String help = "slipway "
                 + switch (name) {

@@ -52,7 +52,7 @@ public final class OpenCommand extends ApiCommand {
         String master = context().answering(url()).toString();
         String path = "/" + id.replaceAll("^/+|/+$", "");
         if (path.equals("/")) {
-            SchedulerInfo unused = client().info();
+            SchedulerInfo _ = client().info();
             return UiLinks.dashboard(master);
         }
         if (client().groups().find(path).isPresent()) {

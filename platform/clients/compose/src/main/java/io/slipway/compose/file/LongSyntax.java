@@ -218,7 +218,7 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
                             targets.size() == 1 ? outside : published.get(i).toString());
             ports.add(parts.group(1) == null ? one : one.with("host_ip", parts.group(1)));
         }
-        return ports;
+        return List.copyOf(ports);
     }
 
     private Yaml volume(Yaml written) {

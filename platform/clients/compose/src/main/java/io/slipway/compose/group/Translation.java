@@ -212,7 +212,7 @@ public final class Translation {
     private void refuseUseOf(Yaml address) {
         Pattern use = Pattern.compile("(?<![0-9.])" + Pattern.quote(address.text()) + "(?![0-9a-f])");
         for (Service service : services) {
-            Yaml unused = service.yaml().without("networks").mapScalars(value -> {
+            Yaml _ = service.yaml().without("networks").mapScalars(value -> {
                 if (use.matcher(value.text()).find()) {
                     notes.fail(value.wrong("no service gets the fixed address " + address.text() + "; use its name"));
                 }

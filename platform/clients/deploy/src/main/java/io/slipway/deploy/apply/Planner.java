@@ -128,7 +128,7 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
         List<Leftover> all = records.own().stream()
                 .filter(item -> !owned.contains(item.kind() + " " + item.id()))
                 .map(item -> spared(Leftover.of(item, source, kinds.find(item), rights)))
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         one -> -kinds.find(one.item()).map(kinds.all()::indexOf).orElse(0)))
                 .toList();
         Set<String> services = all.stream()

@@ -122,7 +122,7 @@ public record Obstacles(SlipwayClient client, Instant now) {
             }
             output.lines().forEach(line -> lines.add("  | " + shortened(EscapedText.output(line))));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String shortened(String line) {
@@ -147,7 +147,7 @@ public record Obstacles(SlipwayClient client, Instant now) {
     public static List<String> ofPod(SlipwayClient client, Pod pod) {
         List<String> lines = new ArrayList<>(pod.behind());
         if (pod.running() >= pod.wanted()) {
-            return lines;
+            return List.copyOf(lines);
         }
         for (PodInstance instance : pod.instanceList()) {
             for (Json container : instance.containers()) {

@@ -38,7 +38,7 @@ public final class ReleaseProgress {
             lines.add(choices(release, " --step " + stage.step()));
         }
         place = stage.phase() + stage.since();
-        return lines;
+        return List.copyOf(lines);
     }
 
     public static String stage(Release.Stage stage) {

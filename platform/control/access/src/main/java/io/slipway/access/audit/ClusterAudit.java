@@ -76,8 +76,7 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
 
     /** For a master without logins: keeps the lines of a time when there were some. */
     public static void keepOnly(EventLoop loop, ReplicatedLog log) {
-        var unused =
-                new Shell<AuditCore, AuditRecord, Void>(loop, log, LOG_NAME, new AuditCore(), effect -> {}, PASSIVE);
+        var _ = new Shell<AuditCore, AuditRecord, Void>(loop, log, LOG_NAME, new AuditCore(), effect -> {}, PASSIVE);
     }
 
     private static AuditFile open(ComponentContext context, Path file, long bytes, int batchLines) {
@@ -108,13 +107,13 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
             begin();
         } else if (copying.isDone()
                 && Stream.of(known, anonymous).anyMatch(file -> file.mayHaveMore(state.mark(master, file.name())))) {
-            var unused = copyNext();
+            var _ = copyNext();
         }
     }
 
     private void begin() {
         if (shell.isLeading() && core.state().proof().isEmpty()) {
-            var unused = shell.submitNow((it, now) ->
+            var _ = shell.submitNow((it, now) ->
                     new Decision<>(List.of(new AuditRecord.Opened(context.ids().hex(32))), List.of(), true));
         }
     }

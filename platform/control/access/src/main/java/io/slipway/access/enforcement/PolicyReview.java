@@ -140,7 +140,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
         budget().check(before, after);
         checkNames(before, after);
         checkPreviews(withOwnPreview(), before, after, Workload::of);
-        var unused = judged(ofDryRun(), before, after, Workload::of);
+        var _ = judged(ofDryRun(), before, after, Workload::of);
     }
 
     private Judge ofDryRun() {
@@ -176,7 +176,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
 
     @Override
     public void checkJobDryRun(Group before, Group after) {
-        var unused = judgedJob(ofDryRun(), withOwnPreview(), before, after);
+        var _ = judgedJob(ofDryRun(), withOwnPreview(), before, after);
     }
 
     private List<Workload> judgedJob(Judge judge, Judge ofPreviews, Group before, Group after) {

@@ -35,7 +35,7 @@ public record ReplicationLag(
     /** Retries after a pause. */
     <T> CompletableFuture<T> retry(Supplier<? extends CompletionStage<T>> attempt) {
         CompletableFuture<T> later = new CompletableFuture<>();
-        EventLoop.Timer unused = loop.schedule(
+        EventLoop.Timer _ = loop.schedule(
                 PAUSE,
                 () -> attempt.get().whenComplete((answer, failure) -> {
                     if (failure == null) {

@@ -96,19 +96,22 @@ final class TeamsCore implements Core<TeamRecord> {
     @Override
     public void apply(TeamRecord record) {
         TeamsView old = view;
-        if (record instanceof TeamRecord.Put put) {
-            view = new TeamsView(old.teams().with(put.team().name(), put.team()), old.users(), old.removals());
-        } else if (record instanceof TeamRecord.UserAssigned assigned) {
-            nextUid = assigned.user().uid() + 1;
-            view = new TeamsView(old.teams(), old.users().with(assigned.name(), assigned.user()), old.removals());
-        } else if (record instanceof TeamRecord.Removed gone) {
-            removed.add(gone.name());
-            view = new TeamsView(
-                    old.teams().without(gone.name()),
-                    old.users().without(gone.name()),
-                    gone.at().map(at -> old.removals().with(gone.name(), at)).orElse(old.removals()));
-        } else {
-            throw new IllegalStateException("unknown record " + record);
+        switch (record) {
+            case TeamRecord.Put put ->
+                view = new TeamsView(old.teams().with(put.team().name(), put.team()), old.users(), old.removals());
+            case TeamRecord.UserAssigned assigned -> {
+                nextUid = assigned.user().uid() + 1;
+                view = new TeamsView(old.teams(), old.users().with(assigned.name(), assigned.user()), old.removals());
+            }
+            case TeamRecord.Removed gone -> {
+                removed.add(gone.name());
+                view = new TeamsView(
+                        old.teams().without(gone.name()),
+                        old.users().without(gone.name()),
+                        gone.at()
+                                .map(at -> old.removals().with(gone.name(), at))
+                                .orElse(old.removals()));
+            }
         }
     }
 

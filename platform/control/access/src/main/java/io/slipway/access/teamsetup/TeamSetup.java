@@ -135,7 +135,7 @@ final class TeamSetup {
             if (root != null
                     && root.runSpec(team.path()).isEmpty()
                     && !root.group(team.path()).map(Group::enforceRole).orElse(false)) {
-                var unused = inTurn(() -> parts.teams()
+                var _ = inTurn(() -> parts.teams()
                         .current()
                         .thenCompose(
                                 teams -> teams.of(team.path()).isEmpty() ? done() : cluster.enforceRole(team.path())));

@@ -110,39 +110,32 @@ public final class Accounts {
     }
 
     void apply(AuthRecord record) {
-        if (record instanceof AuthRecord.ClusterNamed named) {
-            cluster = named.id();
-        } else if (record instanceof AuthRecord.UserSet set) {
-            users.put(set.user().uid(), set.user());
-        } else if (record instanceof AuthRecord.UserRemoved removed) {
-            users.remove(removed.uid());
-            removeTokens(removed.uid());
-            trusts.values().removeIf(trust -> trust.account().equals(removed.uid()));
-        } else if (record instanceof AuthRecord.TrustSet set) {
-            trusts.put(set.trust().name(), set.trust());
-        } else if (record instanceof AuthRecord.TrustRemoved removed) {
-            trusts.remove(removed.name());
-        } else if (record instanceof AuthRecord.IdentitySet set) {
-            identity = Optional.of(set.identity());
-        } else if (record instanceof AuthRecord.ProviderSet set) {
-            provider = set.provider();
-        } else if (record instanceof AuthRecord.ProviderRemoved) {
-            provider = null;
-        } else if (record instanceof AuthRecord.TokenIssued issued) {
-            tokens.put(issued.token().id(), issued.token());
-        } else if (record instanceof AuthRecord.TokenRevoked one) {
-            tokens.remove(one.id());
-            revoked.values().removeIf(expires -> !expires.isAfter(one.at()));
-            revoked.put(one.id(), one.expires());
-        } else if (record instanceof AuthRecord.TokensRevoked all) {
-            removeTokens(all.uid());
-        } else if (record instanceof AuthRecord.KeyAdded added) {
-            keys.replaceAll((id, key) -> key.retired());
-            added.forget().forEach(keys::remove);
-            keys.put(added.key().id(), added.key());
-            signing = added.key();
-        } else {
-            throw new IllegalStateException("unknown record " + record);
+        switch (record) {
+            case AuthRecord.ClusterNamed named -> cluster = named.id();
+            case AuthRecord.UserSet set -> users.put(set.user().uid(), set.user());
+            case AuthRecord.UserRemoved removed -> {
+                users.remove(removed.uid());
+                removeTokens(removed.uid());
+                trusts.values().removeIf(trust -> trust.account().equals(removed.uid()));
+            }
+            case AuthRecord.TrustSet set -> trusts.put(set.trust().name(), set.trust());
+            case AuthRecord.TrustRemoved removed -> trusts.remove(removed.name());
+            case AuthRecord.IdentitySet set -> identity = Optional.of(set.identity());
+            case AuthRecord.ProviderSet set -> provider = set.provider();
+            case AuthRecord.ProviderRemoved _ -> provider = null;
+            case AuthRecord.TokenIssued issued -> tokens.put(issued.token().id(), issued.token());
+            case AuthRecord.TokenRevoked one -> {
+                tokens.remove(one.id());
+                revoked.values().removeIf(expires -> !expires.isAfter(one.at()));
+                revoked.put(one.id(), one.expires());
+            }
+            case AuthRecord.TokensRevoked all -> removeTokens(all.uid());
+            case AuthRecord.KeyAdded added -> {
+                keys.replaceAll((id, key) -> key.retired());
+                added.forget().forEach(keys::remove);
+                keys.put(added.key().id(), added.key());
+                signing = added.key();
+            }
         }
     }
 

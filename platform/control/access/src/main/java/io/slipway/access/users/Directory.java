@@ -89,7 +89,7 @@ public final class Directory {
         this.cryptoExecutor = cryptoExecutor;
         this.keys = keys;
         this.shell = new Shell<>(loop, log, "auth", core, effect -> {}, new Role());
-        EventLoop.Timer unused = loop.every(KEY_CHECK_PERIOD, this::replaceOldKey);
+        EventLoop.Timer _ = loop.every(KEY_CHECK_PERIOD, this::replaceOldKey);
     }
 
     /** The current state. */
@@ -236,7 +236,7 @@ public final class Directory {
                         .token(id)
                         .filter(token -> token.isNewUse(loop.clock().now()))
                         .isPresent()) {
-            var unused = shell.submit((state, now) -> state.use(id, now));
+            var _ = shell.submit((state, now) -> state.use(id, now));
         }
     }
 
@@ -292,7 +292,7 @@ public final class Directory {
      */
     public void provideIdentity(Supplier<String> frontDoor) {
         AtomicBoolean busy = new AtomicBoolean();
-        EventLoop.Timer unused = loop.every(Duration.ofSeconds(1), () -> {
+        EventLoop.Timer _ = loop.every(Duration.ofSeconds(1), () -> {
             if (leads && accounts().identity().isEmpty() && busy.compareAndSet(false, true)) {
                 var unusedKeys = identify(Optional.of(frontDoor.get() + IdentityKeys.PATH), true)
                         .whenComplete((done, failure) -> busy.set(false));
@@ -311,7 +311,7 @@ public final class Directory {
         creatingKey = true;
         CompletableFuture<SigningKey> created = rotate();
         keyAttempt = created.handle((key, failure) -> null);
-        var unused = created.whenComplete((key, failure) -> loop.execute(() -> {
+        var _ = created.whenComplete((key, failure) -> loop.execute(() -> {
             creatingKey = false;
             if (failure != null) {
                 LOG.warn("auth: no new signing key could be made: {}", failure.getMessage());
@@ -325,7 +325,7 @@ public final class Directory {
             leads = true;
             if (state.accounts().cluster().isEmpty()) {
                 String id = ids.uuid().toString();
-                var unused = shell.submitNow((core, time) -> core.name(id));
+                var _ = shell.submitNow((core, time) -> core.name(id));
             }
             replaceOldKey();
             settings.first.ifPresent(first -> shell.submitNow((core, time) -> core.createFirst(admin(first, time)))

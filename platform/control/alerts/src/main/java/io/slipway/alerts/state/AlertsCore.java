@@ -191,36 +191,33 @@ public final class AlertsCore implements Core<AlertRecord> {
 
     @Override
     public void apply(AlertRecord record) {
-        if (record instanceof AlertRecord.ReceiverSet set) {
-            outboxes.merge(
-                    set.receiver().name(),
-                    new Outbox(set.receiver(), Map.of(), List.of(), Optional.empty()),
-                    (old, empty) -> new Outbox(
-                            set.receiver(),
-                            old.open(),
-                            old.waiting(),
-                            old.failure()
-                                    .filter(any -> old.receiver()
-                                            .address()
-                                            .equals(set.receiver().address()))));
-        } else if (record instanceof AlertRecord.ReceiverRemoved removed) {
-            outboxes.remove(removed.name());
-        } else if (record instanceof AlertRecord.SilenceSet set) {
-            silences.put(set.silence().id(), set.silence());
-        } else if (record instanceof AlertRecord.SilenceEnded ended) {
-            silences.remove(ended.id());
-        } else if (record instanceof AlertRecord.Queued queued) {
-            outboxes.computeIfPresent(queued.receiver(), (name, old) -> old.queued(queued.alerts()));
-            lastNumber += queued.alerts().size();
-        } else if (record instanceof AlertRecord.Accepted accepted) {
-            outboxes.computeIfPresent(accepted.receiver(), (name, old) -> old.accepted(accepted.upTo()));
-        } else if (record instanceof AlertRecord.Failed failed) {
-            outboxes.computeIfPresent(
-                    failed.receiver(),
-                    (name, old) ->
-                            new Outbox(old.receiver(), old.open(), old.waiting(), Optional.of(failed.failure())));
-        } else {
-            throw new IllegalArgumentException("unknown record " + record.getClass());
+        switch (record) {
+            case AlertRecord.ReceiverSet set ->
+                outboxes.merge(
+                        set.receiver().name(),
+                        new Outbox(set.receiver(), Map.of(), List.of(), Optional.empty()),
+                        (old, empty) -> new Outbox(
+                                set.receiver(),
+                                old.open(),
+                                old.waiting(),
+                                old.failure()
+                                        .filter(any -> old.receiver()
+                                                .address()
+                                                .equals(set.receiver().address()))));
+            case AlertRecord.ReceiverRemoved removed -> outboxes.remove(removed.name());
+            case AlertRecord.SilenceSet set -> silences.put(set.silence().id(), set.silence());
+            case AlertRecord.SilenceEnded ended -> silences.remove(ended.id());
+            case AlertRecord.Queued queued -> {
+                outboxes.computeIfPresent(queued.receiver(), (name, old) -> old.queued(queued.alerts()));
+                lastNumber += queued.alerts().size();
+            }
+            case AlertRecord.Accepted accepted ->
+                outboxes.computeIfPresent(accepted.receiver(), (name, old) -> old.accepted(accepted.upTo()));
+            case AlertRecord.Failed failed ->
+                outboxes.computeIfPresent(
+                        failed.receiver(),
+                        (name, old) ->
+                                new Outbox(old.receiver(), old.open(), old.waiting(), Optional.of(failed.failure())));
         }
     }
 

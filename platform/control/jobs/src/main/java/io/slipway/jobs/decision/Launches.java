@@ -213,7 +213,7 @@ public final class Launches {
             try {
                 apps.computeIfAbsent(run.job(), id -> app(job(changes, id), groups));
             } catch (ValidationFailure e) {
-                Run unused = Runs.end(
+                Run _ = Runs.end(
                         changes, run, Run.Outcome.FAILED, "the definition of its job is not valid: " + e.getMessage());
             }
         }

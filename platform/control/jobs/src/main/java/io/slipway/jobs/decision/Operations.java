@@ -89,7 +89,7 @@ public final class Operations {
         }
         changes.record(new JobsRecord.JobPut(job));
         for (int i = 0; i < schedules.size(); i++) {
-            Timetable unused = putSchedule(job.id(), schedules.get(i), "/schedules(" + i + ")");
+            Timetable _ = putSchedule(job.id(), schedules.get(i), "/schedules(" + i + ")");
         }
         return job(job.id());
     }
@@ -147,7 +147,7 @@ public final class Operations {
 
     /** Changes a schedule. */
     public Timetable updateSchedule(String job, Schedule schedule) {
-        Timetable unused = schedule(job, schedule.id());
+        Timetable _ = schedule(job, schedule.id());
         return putSchedule(job, schedule, "");
     }
 
@@ -164,7 +164,7 @@ public final class Operations {
                 ? before.lastNominal()
                 : changes.now();
         try {
-            Instant unused = schedule.requireNext(last);
+            Instant _ = schedule.requireNext(last);
         } catch (ScheduleException e) {
             throw ValidationFailure.notValid(path + "/" + e.field(), String.valueOf(e.getMessage()));
         }

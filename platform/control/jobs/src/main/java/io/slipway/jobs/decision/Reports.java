@@ -92,15 +92,15 @@ public final class Reports {
                 changes.job(run.job()).map(JobEntry::job).map(job -> job.run());
         String stopping = run.stopping();
         if (task.state() == TaskState.TASK_FINISHED) {
-            Run unused = Runs.end(changes, run, Run.Outcome.SUCCESS, "");
+            Run _ = Runs.end(changes, run, Run.Outcome.SUCCESS, "");
         } else if (stopping != null) {
-            Run unused = Runs.end(changes, run, Run.Outcome.FAILED, stopping);
+            Run _ = Runs.end(changes, run, Run.Outcome.FAILED, stopping);
         } else if (neverStarted || task.preempted()) {
             changes.put(run.readyAt(changes.now()));
         } else if (template.filter(RunTemplate::restartsOnFailure).isPresent()) {
             restart(changes, run, template.get(), task.message());
         } else {
-            Run unused = Runs.end(changes, run, Run.Outcome.FAILED, task.message());
+            Run _ = Runs.end(changes, run, Run.Outcome.FAILED, task.message());
         }
     }
 
@@ -109,7 +109,7 @@ public final class Reports {
                 run.attempts().stream().filter(task -> !task.preempted()).count()));
         Optional<Duration> deadline = template.activeDeadline();
         if (deadline.isPresent() && next.isAfter(run.createdAt().plus(deadline.get()))) {
-            Run unused = Runs.end(
+            Run _ = Runs.end(
                     changes,
                     run,
                     Run.Outcome.FAILED,

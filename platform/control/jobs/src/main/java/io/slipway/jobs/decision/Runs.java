@@ -66,7 +66,7 @@ final class Runs {
             Run.Interval interval = run.interval().orElse(null);
             for (JobEntry child : changes.state().dependents(run.job())) {
                 if (Dependencies.areMet(child.job().dependencies(), child.succeeded())) {
-                    Run unused = start(
+                    Run _ = start(
                             changes,
                             unscheduled(changes, child.job().id(), changes.newRunId())
                                     .about(interval == null ? null : Intervals.inherited(child, interval), Map.of()));

@@ -95,14 +95,14 @@ public final class Timekeeping {
             Reports.lost(
                     changes, run, "its agent has been unreachable for " + UNREACHABLE_MAX.toMinutes() + " minutes");
         } else if (hasRunTooLong(entry, run, changes.now())) {
-            Run unused = Runs.stop(
+            Run _ = Runs.stop(
                     changes,
                     run,
                     "it took longer than its timeoutSeconds of "
                             + entry.job().run().timeoutSeconds());
         } else if (hasWaitedTooLong(entry, run, changes.now())) {
             String reason = waitReason.apply(run);
-            Run unused = Runs.end(
+            Run _ = Runs.end(
                     changes,
                     run,
                     Run.Outcome.FAILED,

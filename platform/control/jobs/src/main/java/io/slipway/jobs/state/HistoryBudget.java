@@ -47,7 +47,7 @@ public final class HistoryBudget {
                 }
             }
         }
-        return cuts;
+        return List.copyOf(cuts);
     }
 
     private static LongStream listSizes(List<JobEntry> jobs) {

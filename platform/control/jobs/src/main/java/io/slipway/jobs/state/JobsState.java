@@ -21,26 +21,27 @@ public record JobsState(@Nullable FrameworkId frameworkId, PersistentMap<String,
 
     /** The state after a record. Records about jobs that were removed have no effect. */
     public JobsState apply(JobsRecord record) {
-        if (record instanceof JobsRecord.FrameworkIdChanged changed) {
-            return new JobsState(changed.id(), jobs);
-        } else if (record instanceof JobsRecord.JobPut put) {
-            JobEntry before = jobs.get(put.job().id());
-            return with(before == null ? JobEntry.of(put.job()) : before.with(put.job()));
-        } else if (record instanceof JobsRecord.JobRemoved removed) {
-            return new JobsState(frameworkId, jobs.without(removed.job()));
-        } else if (record instanceof JobsRecord.SchedulePut put) {
-            JobEntry entry = jobs.get(put.job());
-            return entry == null ? this : with(entry.with(put.schedule(), put.lastNominal()));
-        } else if (record instanceof JobsRecord.ScheduleRemoved removed) {
-            JobEntry entry = jobs.get(removed.job());
-            return entry == null ? this : with(entry.withoutSchedule(removed.schedule()));
-        } else if (record instanceof JobsRecord.RunPut put) {
-            return withRun(put.run());
-        } else if (record instanceof JobsRecord.HistoryCut cut) {
-            JobEntry entry = jobs.get(cut.job());
-            return entry == null ? this : with(entry.with(entry.history().after(cut)));
-        }
-        throw new IllegalStateException("a record of an unknown type: " + record);
+        return switch (record) {
+            case JobsRecord.FrameworkIdChanged changed -> new JobsState(changed.id(), jobs);
+            case JobsRecord.JobPut put -> {
+                JobEntry before = jobs.get(put.job().id());
+                yield with(before == null ? JobEntry.of(put.job()) : before.with(put.job()));
+            }
+            case JobsRecord.JobRemoved removed -> new JobsState(frameworkId, jobs.without(removed.job()));
+            case JobsRecord.SchedulePut put -> {
+                JobEntry entry = jobs.get(put.job());
+                yield entry == null ? this : with(entry.with(put.schedule(), put.lastNominal()));
+            }
+            case JobsRecord.ScheduleRemoved removed -> {
+                JobEntry entry = jobs.get(removed.job());
+                yield entry == null ? this : with(entry.withoutSchedule(removed.schedule()));
+            }
+            case JobsRecord.RunPut put -> withRun(put.run());
+            case JobsRecord.HistoryCut cut -> {
+                JobEntry entry = jobs.get(cut.job());
+                yield entry == null ? this : with(entry.with(entry.history().after(cut)));
+            }
+        };
     }
 
     private JobsState with(JobEntry entry) {

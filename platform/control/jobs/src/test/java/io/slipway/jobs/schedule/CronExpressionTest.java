@@ -88,9 +88,10 @@ class CronExpressionTest {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '~',
             delimiter = '|',
             value = {
-                "''            | '' has 0 fields; expected minute, hour",
+                "~~            | '' has 0 fields; expected minute, hour",
                 "* * * *       | has 4 fields",
                 "0 0 0 1 1 * * | has 7 fields",
                 "60 * * * *    | minute '60': 60 is not between 0 and 59",

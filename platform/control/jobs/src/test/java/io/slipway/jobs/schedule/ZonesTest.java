@@ -21,6 +21,7 @@ class ZonesTest {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '~',
             delimiter = '|',
             value = {
                 "EST           | 'EST' is an abbreviation, which does not say when clocks change; use a name such as"

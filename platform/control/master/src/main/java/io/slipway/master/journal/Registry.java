@@ -108,50 +108,52 @@ public final class Registry implements Core<RegistryRecord> {
 
     @Override
     public void apply(RegistryRecord record) {
-        if (record instanceof RegistryRecord.AgentAdmitted agent) {
-            AgentId id = id(agent.info());
-            unreachable.remove(id);
-            admitted.put(id, agent.info());
-        } else if (record instanceof RegistryRecord.AgentUnreachable agent) {
-            AgentInfo info = admitted.remove(agent.agentId());
-            if (info != null) {
-                unreachable.put(agent.agentId(), new Unreachable(info, agent.since()));
+        switch (record) {
+            case RegistryRecord.AgentAdmitted agent -> {
+                AgentId id = id(agent.info());
+                unreachable.remove(id);
+                admitted.put(id, agent.info());
             }
-        } else if (record instanceof RegistryRecord.AgentDeactivation agent) {
-            if (agent.deactivation() == null) {
+            case RegistryRecord.AgentUnreachable agent -> {
+                AgentInfo info = admitted.remove(agent.agentId());
+                if (info != null) {
+                    unreachable.put(agent.agentId(), new Unreachable(info, agent.since()));
+                }
+            }
+            case RegistryRecord.AgentDeactivation agent -> {
+                if (agent.deactivation() == null) {
+                    deactivations.remove(agent.agentId());
+                } else {
+                    deactivations.put(agent.agentId(), agent.deactivation());
+                }
+            }
+            case RegistryRecord.AgentRemoved agent -> {
+                admitted.remove(agent.agentId());
+                unreachable.remove(agent.agentId());
                 deactivations.remove(agent.agentId());
-            } else {
-                deactivations.put(agent.agentId(), agent.deactivation());
+                converted.remove(agent.agentId());
+                unsealed.remove(agent.agentId());
+                bar(gone, agent.agentId(), GONE_MAX);
             }
-        } else if (record instanceof RegistryRecord.AgentRemoved agent) {
-            admitted.remove(agent.agentId());
-            unreachable.remove(agent.agentId());
-            deactivations.remove(agent.agentId());
-            converted.remove(agent.agentId());
-            unsealed.remove(agent.agentId());
-            bar(gone, agent.agentId(), GONE_MAX);
-        } else if (record instanceof RegistryRecord.FrameworkAdmitted framework) {
-            frameworks.put(id(framework.info()), framework.info());
-        } else if (record instanceof RegistryRecord.FrameworkRemoved framework) {
-            frameworks.remove(framework.frameworkId());
-            bar(ended, framework.frameworkId(), ENDED_MAX);
-        } else if (record instanceof RegistryRecord.QuotasChanged changed) {
-            quotas.putAll(changed.quotas());
-            quotas.values().removeIf(Quota::isNone);
-        } else if (record instanceof RegistryRecord.ResourcesConverted changed) {
-            converted.compute(
-                    changed.agentId(), (id, before) -> changed.converted().isEmpty() ? null : changed.converted());
-        } else if (record instanceof RegistryRecord.WeightsChanged changed) {
-            weights.putAll(changed.weights());
-        } else if (record instanceof RegistryRecord.MaintenanceChanged changed) {
-            maintenance = changed.maintenance();
-        } else if (record instanceof RegistryRecord.SealingBegan began) {
-            launchKey = Optional.of(began.key());
-            unsealed.addAll(began.unsealed());
-        } else if (record instanceof RegistryRecord.AgentSealed agent) {
-            unsealed.remove(agent.agentId());
-        } else {
-            throw new IllegalStateException("unknown record " + record);
+            case RegistryRecord.FrameworkAdmitted framework -> frameworks.put(id(framework.info()), framework.info());
+            case RegistryRecord.FrameworkRemoved framework -> {
+                frameworks.remove(framework.frameworkId());
+                bar(ended, framework.frameworkId(), ENDED_MAX);
+            }
+            case RegistryRecord.QuotasChanged changed -> {
+                quotas.putAll(changed.quotas());
+                quotas.values().removeIf(Quota::isNone);
+            }
+            case RegistryRecord.ResourcesConverted changed ->
+                converted.compute(
+                        changed.agentId(), (id, before) -> changed.converted().isEmpty() ? null : changed.converted());
+            case RegistryRecord.WeightsChanged changed -> weights.putAll(changed.weights());
+            case RegistryRecord.MaintenanceChanged changed -> maintenance = changed.maintenance();
+            case RegistryRecord.SealingBegan began -> {
+                launchKey = Optional.of(began.key());
+                unsealed.addAll(began.unsealed());
+            }
+            case RegistryRecord.AgentSealed agent -> unsealed.remove(agent.agentId());
         }
     }
 

@@ -259,6 +259,7 @@ class SchedulerApiTest {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '~',
             delimiter = '|',
             value = {
                 "application/x-protobuf | x | 400 | Failed to parse body into mesos.v1.scheduler.Call protobuf",

@@ -93,7 +93,7 @@ public final class Epochs {
         this.former = new FormerMasters(self.network());
         this.copy = self.files().read(COPY).flatMap(this::decode);
         this.shell = new Shell<>(context.loop(), log, "epoch", core, effect -> {}, new Role());
-        EventLoop.Timer unused = context.loop().every(PERIOD, this::check);
+        EventLoop.Timer _ = context.loop().every(PERIOD, this::check);
     }
 
     private Optional<EpochRecord> decode(String text) {
@@ -202,7 +202,7 @@ public final class Epochs {
         if (leading) {
             EpochRecord wanted = wanted();
             if (!core.latest().equals(Optional.of(wanted))) {
-                var unused = shell.submitNow((state, now) -> new Decision<>(List.of(wanted), List.of(), true));
+                var _ = shell.submitNow((state, now) -> new Decision<>(List.of(wanted), List.of(), true));
             }
         }
         own().filter(own -> !copy.equals(Optional.of(own))).ifPresent(this::save);

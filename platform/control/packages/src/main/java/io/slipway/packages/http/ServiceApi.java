@@ -158,7 +158,7 @@ final class ServiceApi {
 
     private CompletableFuture<Plan> connected(Caller caller, Plan plan) {
         // Options of a wrong type are refused before others are added to them.
-        ObjectNode unused = OptionsSchema.resolve(plan.target, plan.options);
+        ObjectNode _ = OptionsSchema.resolve(plan.target, plan.options);
         return connections
                 .reconnect(
                         caller,

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.packages.render.Rendering;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +55,7 @@ public final class AppChanges {
                 }
             }
         }
-        return apps;
+        return Collections.unmodifiableMap(apps);
     }
 
     /**

@@ -31,7 +31,7 @@ public record Installed(String id, boolean group, List<JsonNode> apps) {
         Map<String, List<JsonNode>> byId = new LinkedHashMap<>();
         for (JsonNode app : apps) {
             if (app.path("labels").has(PackageLabels.NAME)) {
-                byId.computeIfAbsent(idOf(app), unused -> new ArrayList<>()).add(app);
+                byId.computeIfAbsent(idOf(app), _ -> new ArrayList<>()).add(app);
             }
         }
         return byId.entrySet().stream()

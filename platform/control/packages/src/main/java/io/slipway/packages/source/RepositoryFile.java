@@ -41,7 +41,7 @@ public final class RepositoryFile {
                 throw new IllegalArgumentException(release + ": " + e.getMessage(), e);
             }
         }
-        all.sort(Comparator.comparing(PackageDefinition::name).thenComparing(PackageDefinition::releaseVersion));
+        all.sort(Comparator.comparing(PackageDefinition::name).thenComparingLong(PackageDefinition::releaseVersion));
         return all;
     }
 

@@ -55,7 +55,7 @@ public final class ServiceNameOwners {
                                 + ", which had it first: /service/" + name + "/ routes to that app; choose another"));
             }
         });
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** As {@link #warnings(Group, Collection)}, for all apps in {@code update}. */

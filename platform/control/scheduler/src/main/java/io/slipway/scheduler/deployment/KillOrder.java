@@ -50,7 +50,8 @@ public final class KillOrder {
         if (ServiceLabels.isUpdatedByPlan(app)) {
             return candidates.stream()
                     .sorted(Comparator.comparing((Instance instance) -> !sentenced.contains(instance.id()))
-                            .thenComparing(Comparator.comparing(Instance::index).reversed()))
+                            .thenComparing(
+                                    Comparator.comparingLong(Instance::index).reversed()))
                     .limit(count)
                     .toList();
         }
@@ -72,7 +73,7 @@ public final class KillOrder {
             choose(order.subList(begin, end), counts, count, chosen);
             begin = end;
         }
-        return chosen;
+        return List.copyOf(chosen);
     }
 
     /**
@@ -82,7 +83,7 @@ public final class KillOrder {
      */
     private record Group(Deque<Instance> members, int first, long others) {
         static final Comparator<Group> ORDER =
-                Comparator.comparing(Group::others).reversed().thenComparing(Group::first);
+                Comparator.comparingLong(Group::others).reversed().thenComparingLong(Group::first);
     }
 
     /** Chooses among otherwise equal instances, from the most crowded group first. */
@@ -92,7 +93,7 @@ public final class KillOrder {
         for (Instance instance : equals) {
             order.put(instance.id(), order.size());
             Run run = instance.run();
-            byGroups.computeIfAbsent(run == null ? List.of() : counts.groups(node(run)), unused -> new ArrayDeque<>())
+            byGroups.computeIfAbsent(run == null ? List.of() : counts.groups(node(run)), _ -> new ArrayDeque<>())
                     .add(instance);
         }
         PriorityQueue<Group> groups = new PriorityQueue<>(Group.ORDER);
@@ -144,7 +145,7 @@ public final class KillOrder {
                         .map(Instance::id)
                         .collect(Collectors.toSet());
         return Comparator.comparing((Instance instance) -> !sentenced.contains(instance.id()))
-                .thenComparing(instance -> progress(instance.condition()))
+                .thenComparingInt(instance -> progress(instance.condition()))
                 .thenComparing(instance -> !Serving.isUnhealthy(instance))
                 .thenComparing(instance -> serving.contains(instance.id()))
                 .thenComparing(instance ->
@@ -154,8 +155,9 @@ public final class KillOrder {
 
     /** With persistent volumes, the highest index goes first: a gap would later bring an instance back to old data. */
     private static Comparator<Instance> byAge(RunSpec app) {
-        Comparator<Instance> lastFirst = Comparator.comparing(Instance::index).reversed();
-        Comparator<Instance> oldestFirst = Comparator.comparing(KillOrder::age).thenComparing(Instance::index);
+        Comparator<Instance> lastFirst =
+                Comparator.comparingLong(Instance::index).reversed();
+        Comparator<Instance> oldestFirst = Comparator.comparing(KillOrder::age).thenComparingLong(Instance::index);
         return app.isResident()
                 ? lastFirst
                 : app.killSelection() == KillSelection.OLDEST_FIRST ? oldestFirst : oldestFirst.reversed();

@@ -41,7 +41,7 @@ final class VolumeRemarks {
                                 WarningCode.OTHER, start + text, app.id().toString(), "")));
             }
         }
-        return remarks;
+        return List.copyOf(remarks);
     }
 
     private static boolean isEmptyAtStart(AppDefinition app, Container container, String path) {

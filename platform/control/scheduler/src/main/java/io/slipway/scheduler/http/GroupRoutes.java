@@ -177,6 +177,6 @@ final class GroupRoutes {
             throw ApiError.unprocessable(
                     "enforceRole can only be set on a top-level group, and '" + group + "' is none");
         }
-        return scheduler.enforceRole(group, value.booleanValue()).thenApply(unused -> Answers.json(200, Json.object()));
+        return scheduler.enforceRole(group, value.booleanValue()).thenApply(_ -> Answers.json(200, Json.object()));
     }
 }

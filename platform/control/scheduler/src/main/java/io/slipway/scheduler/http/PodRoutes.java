@@ -195,7 +195,7 @@ final class PodRoutes {
     }
 
     private CompletableFuture<HttpResponse> versions(PathId id) {
-        PodDefinition unused = pod(id);
+        PodDefinition _ = pod(id);
         ArrayNode versions = JsonNodeFactory.instance.arrayNode();
         scheduler.snapshot().appVersions(id).forEach(version -> versions.add(Timestamps.format(version)));
         return AppRoutes.done(Answers.json(200, versions));

@@ -30,7 +30,7 @@ final class QueueRoutes {
                     .about(Call.ID)
                     .returns(204)
                     .by(Call.to((api, call) ->
-                            api.scheduler.resetDelay(call.id()).thenApply(unused -> HttpResponse.empty(204)))));
+                            api.scheduler.resetDelay(call.id()).thenApply(_ -> HttpResponse.empty(204)))));
 
     private final SchedulerApi scheduler;
 

@@ -106,7 +106,7 @@ public final class ImagePulls {
                                                 .getMessage());
                                 failures.accept(failure(instance, key.version(), progress.problem));
                                 progress.retrySeconds = Math.min(RETRY_SECONDS_MAX, progress.retrySeconds * 2);
-                                EventLoop.Timer unused = loop.schedule(
+                                EventLoop.Timer _ = loop.schedule(
                                         Duration.ofSeconds(progress.retrySeconds), () -> ask(key, progress, instance));
                             }
                         },

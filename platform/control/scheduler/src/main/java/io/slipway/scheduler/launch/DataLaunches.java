@@ -102,6 +102,6 @@ final class DataLaunches {
                         disk.map(one -> one.with(claimed.withVolume(new Traits.Volume(id, "", "named", ""))))));
             }
         }
-        return steps;
+        return List.copyOf(steps);
     }
 }

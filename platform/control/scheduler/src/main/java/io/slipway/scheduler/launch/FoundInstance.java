@@ -168,7 +168,7 @@ public record FoundInstance(InstanceId id, int incarnation, AgentInfo agent, Lis
             }
         }
         ports.addAll(Collections.nCopies(Math.max(0, defined - ports.size()), -1)); // a later version has fewer
-        return ports;
+        return List.copyOf(ports);
     }
 
     private static boolean isSamePort(DiscoveryInfo.Port one, DiscoveryInfo.Port next) {

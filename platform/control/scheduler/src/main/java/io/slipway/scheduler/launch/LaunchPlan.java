@@ -317,7 +317,7 @@ public final class LaunchPlan {
         for (VolumeLocation volume : core.volumes()) {
             if (!volume.doomed() && !volume.ports().isEmpty()) {
                 reservedPorts
-                        .computeIfAbsent(volume.agentId(), unused -> new ArrayList<>())
+                        .computeIfAbsent(volume.agentId(), _ -> new ArrayList<>())
                         .add(new PlacementInput.KeptPorts(volume.app(), volume.index(), Set.copyOf(volume.ports())));
             }
         }

@@ -257,7 +257,7 @@ public final class Releases {
     private void restoreWithheld(Release release) {
         Deployment withheld = asDeployment(release, release::withholds);
         if (!withheld.after().isEmpty()) {
-            Deployment unused = new Deployer(builder, ids).revert(withheld, Set.of(), AUTOMATIC);
+            Deployment _ = new Deployer(builder, ids).revert(withheld, Set.of(), AUTOMATIC);
         }
     }
 

@@ -276,7 +276,7 @@ public final class DeploymentReconciler {
         Optional<RunSpec> app = core.runSpec(id);
         Set<PathId> acting = actingOn.computeIfAbsent(
                 deployment.id(),
-                unused -> deployment.current().stream().map(Action::app).collect(Collectors.toSet()));
+                _ -> deployment.current().stream().map(Action::app).collect(Collectors.toSet()));
         if (app.isEmpty() || acting.contains(id)) {
             return;
         }
@@ -516,7 +516,7 @@ public final class DeploymentReconciler {
     private int dismissIdle(RunSpec app, List<Instance> fresh, List<Instance> returning, int surplus) {
         List<Instance> idle = Stream.concat(
                         fresh.stream().filter(instance -> instance.run() == null), returning.stream())
-                .sorted(Comparator.comparing(Instance::index).reversed())
+                .sorted(Comparator.comparingLong(Instance::index).reversed())
                 .limit(Math.max(0, surplus))
                 .toList();
         idle.forEach(instance -> dismiss(app, instance, "the app has more instances than configured"));

@@ -220,8 +220,8 @@ public record SchedulerSnapshot(
         for (Deployment deployment : active) {
             deployment
                     .affected()
-                    .forEach(app -> ids.computeIfAbsent(app, unused -> new ArrayList<>())
-                            .add(deployment.id()));
+                    .forEach(app ->
+                            ids.computeIfAbsent(app, _ -> new ArrayList<>()).add(deployment.id()));
         }
         return ids;
     }

@@ -55,8 +55,8 @@ public interface Snapshot {
         deployments()
                 .forEach(deployment -> deployment
                         .affectedApps()
-                        .forEach(app -> ids.computeIfAbsent(app, unused -> new ArrayList<>())
-                                .add(deployment.id())));
+                        .forEach(app ->
+                                ids.computeIfAbsent(app, _ -> new ArrayList<>()).add(deployment.id())));
         return ids;
     }
 

@@ -73,7 +73,7 @@ final class WaitReasons {
         if (!fullNodes.isEmpty()) { // they may have nothing to offer, and other agents do not matter
             reasons.removeIf(reason -> withheld.agents().containsValue(reason.message()));
             reasons.addAll(0, WaitReason.all(WaitCode.INSTANCE_HELD, fullNodes));
-            return reasons;
+            return List.copyOf(reasons);
         }
         List<OfferStats.Refusal> refusals = recent(stats, withheld, now);
         reasons.addAll(rejected(app, refusals));

@@ -77,60 +77,53 @@ public final class SchedulerCore implements Core<Entry> {
 
     @Override
     public void apply(Entry entry) {
-        if (entry instanceof Entry.InstancesPut put) {
-            put.instances().forEach(this::put);
-        } else if (entry instanceof Entry.InstancesReported reported) {
-            reported.changes()
-                    .forEach(change -> instances.get(change.id()).ifPresent(instance -> put(instance.with(change))));
-        } else if (entry instanceof Entry.InstanceRemoved removed) {
-            instances.get(removed.id()).ifPresent(instance -> touchedApps.add(instance.app()));
-            instances.remove(removed.id());
-        } else if (entry instanceof Entry.TreeChanged change) {
-            change(change);
-        } else if (entry instanceof Entry.DeploymentStarted deployed) {
-            put(deployed.deployment().of(change(deployed.change())));
-            remember(deployed.answered());
-        } else if (entry instanceof Entry.DeploymentStepChanged moved) {
-            deployment(moved.id()).ifPresent(deployment -> put(deployment.at(moved.step())));
-        } else if (entry instanceof Entry.DeploymentPut put) {
-            put(put.deployment());
-            remember(put.answered());
-        } else if (entry instanceof Entry.DeploymentRemoved removed) {
-            remove(removed.id());
-        } else if (entry instanceof Entry.ImagePinned pin) {
-            images.put(pin);
-        } else if (entry instanceof Entry.TaskFailed noted) {
-            note(noted.failure());
-        } else if (entry instanceof Entry.VolumePut put) {
-            volumes.put(put.volume());
-        } else if (entry instanceof Entry.VolumeRemoved removed) {
-            volumes.remove(removed.persistenceId());
-        } else if (entry instanceof Entry.WriterAbandoned writer) {
-            writers.put(writer.task(), writer);
-        } else if (entry instanceof Entry.WriterEnded ended) {
-            writers.remove(ended.task());
-        } else if (entry instanceof Entry.FrameworkIdChanged known) {
-            frameworkId = known.id();
-        } else if (entry instanceof Entry.GroupForgotten gone) {
-            trees.forget(gone.id());
-            releases.forget(gone.id());
-        } else if (entry instanceof Entry.RebalancingSet set) {
-            rebalances = set.automatic();
-        } else if (entry instanceof Entry.ReleaseStarted started) {
-            start(release(started));
-        } else if (entry instanceof Entry.ReleaseStatusChanged moved) {
-            releases.get(moved.id())
-                    .ifPresent(release -> touchedApps.addAll(
-                            release.status().awaitsJobs()
-                                    ? release.plan().apps().keySet()
-                                    : Split.of(release).keySet()));
-            releases.updateStatus(moved.id(), moved.status());
-        } else if (entry instanceof Entry.ReleasePut put) {
-            releases.put(put.release());
-            touchedApps.addAll(Split.of(put.release()).keySet());
-        } else {
-            throw new IllegalArgumentException("the scheduler's log contains a record of an unknown type: "
-                    + entry.getClass().getSimpleName());
+        switch (entry) {
+            case Entry.InstancesPut put -> put.instances().forEach(this::put);
+            case Entry.InstancesReported reported ->
+                reported.changes()
+                        .forEach(
+                                change -> instances.get(change.id()).ifPresent(instance -> put(instance.with(change))));
+            case Entry.InstanceRemoved removed -> {
+                instances.get(removed.id()).ifPresent(instance -> touchedApps.add(instance.app()));
+                instances.remove(removed.id());
+            }
+            case Entry.TreeChanged change -> change(change);
+            case Entry.DeploymentStarted deployed -> {
+                put(deployed.deployment().of(change(deployed.change())));
+                remember(deployed.answered());
+            }
+            case Entry.DeploymentStepChanged moved ->
+                deployment(moved.id()).ifPresent(deployment -> put(deployment.at(moved.step())));
+            case Entry.DeploymentPut put -> {
+                put(put.deployment());
+                remember(put.answered());
+            }
+            case Entry.DeploymentRemoved removed -> remove(removed.id());
+            case Entry.ImagePinned pin -> images.put(pin);
+            case Entry.TaskFailed noted -> note(noted.failure());
+            case Entry.VolumePut put -> volumes.put(put.volume());
+            case Entry.VolumeRemoved removed -> volumes.remove(removed.persistenceId());
+            case Entry.WriterAbandoned writer -> writers.put(writer.task(), writer);
+            case Entry.WriterEnded ended -> writers.remove(ended.task());
+            case Entry.FrameworkIdChanged known -> frameworkId = known.id();
+            case Entry.GroupForgotten gone -> {
+                trees.forget(gone.id());
+                releases.forget(gone.id());
+            }
+            case Entry.RebalancingSet set -> rebalances = set.automatic();
+            case Entry.ReleaseStarted started -> start(release(started));
+            case Entry.ReleaseStatusChanged moved -> {
+                releases.get(moved.id())
+                        .ifPresent(release -> touchedApps.addAll(
+                                release.status().awaitsJobs()
+                                        ? release.plan().apps().keySet()
+                                        : Split.of(release).keySet()));
+                releases.updateStatus(moved.id(), moved.status());
+            }
+            case Entry.ReleasePut put -> {
+                releases.put(put.release());
+                touchedApps.addAll(Split.of(put.release()).keySet());
+            }
         }
     }
 

@@ -60,7 +60,7 @@ public final class MasterResync {
         this.connected = connected;
 
         this.taskReconciler = new TaskReconciler(loop, question -> {
-            CompletableFuture<Integer> unused = send(List.of(question));
+            CompletableFuture<Integer> _ = send(List.of(question));
         });
     }
 
@@ -80,7 +80,7 @@ public final class MasterResync {
 
     private void reconcileAgents(Set<AgentId> agents) {
         if (!agents.isEmpty()) {
-            CompletableFuture<Integer> unused = send(List.of(GoneAgents.question(agents)));
+            CompletableFuture<Integer> _ = send(List.of(GoneAgents.question(agents)));
         }
     }
 
@@ -118,7 +118,7 @@ public final class MasterResync {
 
     /** Tells the master whenever other claims are needed than it was last told. */
     private void keepClaims(long started, Call.@Nullable KeepClaims told) {
-        EventLoop.Timer unused = loop.schedule(CLAIMS_INTERVAL, () -> {
+        EventLoop.Timer _ = loop.schedule(CLAIMS_INTERVAL, () -> {
             if (started == subscription) {
                 Call.KeepClaims needed = Claims.needed(core.volumes(), core::runSpec, core::instances);
                 if (mayHaveClaimed || !needed.equals(told)) {
@@ -132,7 +132,7 @@ public final class MasterResync {
 
     /** Asks regularly about agents with volumes to destroy. Unreachable agents keep their volumes for now. */
     private void destroy(long started) {
-        EventLoop.Timer unused = loop.schedule(DESTROY_INTERVAL, () -> {
+        EventLoop.Timer _ = loop.schedule(DESTROY_INTERVAL, () -> {
             if (started == subscription) {
                 Set<AgentId> agents = new HashSet<>();
                 core.volumes().forEach(volume -> {
@@ -158,7 +158,7 @@ public final class MasterResync {
             List<String> ids =
                     doomed.stream().map(VolumeLocation::persistenceId).toList();
             // remove a volume only after the master got the call; otherwise it might never be destroyed
-            CompletableFuture<Void> unused = send(List.of(new Call.DestroyVolumes(agent, ids)))
+            CompletableFuture<Void> _ = send(List.of(new Call.DestroyVolumes(agent, ids)))
                     .thenRun(() -> {
                         EventLoop.Timer unusedTimer =
                                 loop.schedule(DESTROY_INTERVAL.dividedBy(2), () -> forget(doomed));
@@ -170,7 +170,7 @@ public final class MasterResync {
         if (!connected.getAsBoolean()) {
             return;
         }
-        CompletableFuture<Integer> unused = decider.decide(builder -> {
+        CompletableFuture<Integer> _ = decider.decide(builder -> {
             Set<VolumeLocation> present = new HashSet<>();
             core.volumes().forEach(present::add);
             doomed.stream()

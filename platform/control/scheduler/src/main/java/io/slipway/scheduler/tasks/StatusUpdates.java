@@ -168,8 +168,7 @@ public final class StatusUpdates {
             Run run = instance.run();
             TaskStatus answer = run == null || !instance.isActive() ? null : agents.get(run.agentId());
             if (run != null && answer != null) {
-                Result unused =
-                        currentTask(builder, instance, run, GoneAgents.taskStatus(instance, answer, builder.now()));
+                Result _ = currentTask(builder, instance, run, GoneAgents.taskStatus(instance, answer, builder.now()));
             }
         }
         agents.values().removeIf(answer -> !GoneAgents.isGone(answer));

@@ -215,6 +215,7 @@ class MarathonApiTest extends MarathonApiCalls {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '~',
             delimiter = '|',
             value = {
                 "'container':{'type':'MESOS','volumes':[{'containerPath':'x','mode':'RW','persistent':{'size':1,'profileName':'fast'}}]}"

@@ -130,7 +130,7 @@ public final class PlanMachine {
         }
         List<StepRun> pending = phase.steps().stream()
                 .filter(step -> step.state() == State.PENDING)
-                .sorted(Comparator.comparing(this::turn))
+                .sorted(Comparator.comparingInt(this::turn))
                 .toList();
         for (StepRun step : pending) {
             int requestsBefore = requests.size();

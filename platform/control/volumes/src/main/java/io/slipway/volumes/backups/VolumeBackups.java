@@ -119,7 +119,7 @@ public final class VolumeBackups {
                                                 since, context.clock().now())
                                         .toSeconds())
                                 .reduce(0, Math::max)));
-        EventLoop.Timer unused = context.loop().every(CHECK_PERIOD, this::check);
+        EventLoop.Timer _ = context.loop().every(CHECK_PERIOD, this::check);
     }
 
     /** Sets the source of the cluster's schedule, which is empty while there is none. Call it before the log starts. */
@@ -323,7 +323,7 @@ public final class VolumeBackups {
                 && (core.beginsRound(now.get())
                         || core.histories().stream().anyMatch(one -> hasWork(one, now.get())))) {
             planning = true;
-            var unused = nodes().volumes()
+            var _ = nodes().volumes()
                     .thenComposeAsync(this::plan, context.loop())
                     .whenCompleteAsync((done, notLeading) -> planning = false, context.loop());
         }
@@ -349,7 +349,7 @@ public final class VolumeBackups {
             delays.keySet()
                     .removeIf(origin ->
                             core.history(origin).flatMap(History::owed).isEmpty());
-            var unused = checkNodes(backups.location()).thenCompose(any -> findLost(volumes));
+            var _ = checkNodes(backups.location()).thenCompose(any -> findLost(volumes));
         }
         return shell.submitNow((it, now) -> write(it.plan(backups, volumes, now)))
                 .thenRunAsync(() -> active().ifPresent(still -> startDue(still, volumes)), context.loop());
@@ -383,7 +383,7 @@ public final class VolumeBackups {
                 }
             } else if (volume == null || !isIn(backups, volume)) {
                 long request = backups.readBacks().requested();
-                var unused = shell.submitNow(
+                var _ = shell.submitNow(
                         (it, now) -> write(List.of(it.reading(due.origin()).unread(request, "", now))));
             } else if (hasRoom(volume, 2)) {
                 readBack(backups, volume, due.last().orElseThrow().number());
@@ -444,11 +444,11 @@ public final class VolumeBackups {
                 false,
                 nodes().readBack(volume.node(), order),
                 finding -> {
-                    var unused = shell.submitNow(
+                    var _ = shell.submitNow(
                             (it, now) -> write(List.of(it.reading(origin).after(request, number, finding, now))));
                 },
                 why -> {
-                    var unused = shell.submitNow(
+                    var _ = shell.submitNow(
                             (it, now) -> write(List.of(it.reading(origin).unread(request, why, now))));
                 });
     }
@@ -462,7 +462,7 @@ public final class VolumeBackups {
             Consumer<String> failed) {
         Running run = new Running(volume, backups.location(), pauses, result);
         running.put(volume.origin(), run);
-        var unused = result.whenCompleteAsync(
+        var _ = result.whenCompleteAsync(
                 (answer, failure) -> {
                     if (running.remove(volume.origin(), run)) {
                         if (failure == null) {
@@ -477,7 +477,7 @@ public final class VolumeBackups {
     }
 
     private void succeeded(DataVolume volume, long round, BackupCalls.Taken taken, String repository) {
-        var unused = shell.submitNow((it, now) -> {
+        var _ = shell.submitNow((it, now) -> {
             History history =
                     it.history(volume.origin()).orElse(History.of(volume)).succeeded(round, taken, now);
             Reading reading = it.reading(volume.origin());
@@ -506,7 +506,7 @@ public final class VolumeBackups {
                 (origin, last) -> new Delay(
                         context.clock().nanoTime(),
                         last == null ? RETRY.toNanos() : Math.min(2 * last.nanos(), RETRY_MAX.toNanos())));
-        var unused = shell.submitNow((it, now) ->
+        var _ = shell.submitNow((it, now) ->
                 write(it.history(volume.origin()).filter(one -> one.owed().isPresent()).stream()
                         .<VolumeBackupRecord>map(one -> one.failed(round, message))
                         .toList()));

@@ -201,16 +201,14 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     public void apply(VolumeBackupRecord record) {
         PersistentMap<String, History> old = histories;
         PersistentMap<String, Reading> read = readings;
-        if (record instanceof Settings changed) {
-            settings = changed;
-        } else if (record instanceof History history) {
-            histories = old.with(history.origin(), history);
-        } else if (record instanceof Reading reading) {
-            readings = read.with(reading.origin(), reading);
-        } else {
-            String origin = ((VolumeBackupRecord.Forgotten) record).origin();
-            histories = old.without(origin);
-            readings = reading(origin).generation() == 0 ? read.without(origin) : read;
+        switch (record) {
+            case Settings changed -> settings = changed;
+            case History history -> histories = old.with(history.origin(), history);
+            case Reading reading -> readings = read.with(reading.origin(), reading);
+            case VolumeBackupRecord.Forgotten(String origin) -> {
+                histories = old.without(origin);
+                readings = reading(origin).generation() == 0 ? read.without(origin) : read;
+            }
         }
     }
 

@@ -217,7 +217,7 @@ final class Fleet implements AutoCloseable {
             } else {
                 wait = wait.multipliedBy(2).compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait.multipliedBy(2);
             }
-            var unused = loop.schedule(pause, this::open);
+            var _ = loop.schedule(pause, this::open);
         }
 
         private void received(ToAgent message) {

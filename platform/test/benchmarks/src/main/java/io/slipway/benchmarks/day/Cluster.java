@@ -75,7 +75,7 @@ final class Cluster {
     }
 
     void after(Duration delay, Runnable action) {
-        var unused = time.after(delay, action);
+        var _ = time.after(delay, action);
     }
 
     double seconds() {

@@ -67,7 +67,7 @@ final class Service implements Work {
             app.put("priority", PRIORITY);
         }
         List<AppUpdate> update = List.of(new AppUpdate(PathId.absolute("/" + name), app));
-        var unused = cluster.apps()
+        var _ = cluster.apps()
                 .updateApps(update, SchedulerApi.AppMode.PUT_PARTIAL, new SchedulerApi.Options(true, false))
                 .whenComplete((deployment, failure) -> {
                     if (failure != null) {

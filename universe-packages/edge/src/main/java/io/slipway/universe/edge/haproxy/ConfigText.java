@@ -142,7 +142,8 @@ final class ConfigText {
 
     private static Map<Route.Rule, List<Route>> byRule(List<Route> routes) {
         Map<Route.Rule, List<Route>> rules = new TreeMap<>(
-                Comparator.comparing((Route.Rule rule) -> -rule.path().length()).thenComparing(Route.Rule::toString));
+                Comparator.comparingInt((Route.Rule rule) -> -rule.path().length())
+                        .thenComparing(Route.Rule::toString));
         routes.forEach(route -> route.rules()
                 .forEach(rule ->
                         rules.computeIfAbsent(rule, any -> new ArrayList<>()).add(route)));

@@ -18,7 +18,7 @@ class JavaOptionsTest {
 
     @Test
     void soDoesTheConnectServer() {
-        assertThat(Checkout.path("universe-packages/packages/S/spark-connect/1/files/java.options"))
+        assertThat(Checkout.path("universe-packages/packages/S/spark-connect/2/files/java.options"))
                 .hasContent(String.join("\n", JavaModuleOptions.defaultModuleOptionArray()));
     }
 }

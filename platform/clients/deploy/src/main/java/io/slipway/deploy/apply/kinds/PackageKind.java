@@ -144,7 +144,7 @@ final class PackageKind extends ObjectKind {
                 .flatMap(References::secretsOfTasks)
                 .forEach(path -> cluster.requireSecretOfPackage(object, path));
         cluster.checkPolicies(object, () -> {
-            Object unused = change.action() == Step.Action.CREATE
+            Object _ = change.action() == Step.Action.CREATE
                     ? client.packages().planInstall(order(change))
                     : client.packages().planUpdate(update(change), false);
         });

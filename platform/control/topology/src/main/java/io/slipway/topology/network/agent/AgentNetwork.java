@@ -166,7 +166,7 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
     @Override
     public void recovered() {
         recovered = true;
-        Future<?> unused = worker.scheduleWithFixedDelay(() -> apply(true), 0, VERIFY_SECONDS, TimeUnit.SECONDS);
+        Future<?> _ = worker.scheduleWithFixedDelay(() -> apply(true), 0, VERIFY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -293,7 +293,7 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
         Peer self = plan.peer(host).orElseThrow(() -> new IOException("the leader has not given this agent a subnet"));
         save(plan);
         admissions.forEach(one -> prepare(one, plan, self));
-        Site unused = APPLY.call(
+        Site _ = APPLY.call(
                 () -> {
                     Site site = site(plan, self);
                     kernel.apply(site, verify);

@@ -102,7 +102,7 @@ public final class ClusterNetwork {
         }
         publish(durable);
         if (!withLabels(core.state()).equals(core.state())) {
-            CompletableFuture<?> unused = change(this::withLabels);
+            CompletableFuture<?> _ = change(this::withLabels);
         }
     }
 

@@ -158,7 +158,7 @@ record Survey(ClusterNetwork network, Function<String, CompletionStage<Optional<
     List<Lag> awaitPlan(List<AgentInfo> agents) {
         List<AgentInfo> left = new ArrayList<>(agents);
         Map<String, Lag> wrong = new TreeMap<>();
-        boolean unused = Retry.doubling(Duration.ofMillis(100), Duration.ofSeconds(1))
+        boolean _ = Retry.doubling(Duration.ofMillis(100), Duration.ofSeconds(1))
                 .within(clock, APPLY_LIMIT)
                 .poll(
                         () -> {
