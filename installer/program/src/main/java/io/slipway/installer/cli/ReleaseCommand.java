@@ -29,7 +29,7 @@ abstract class ReleaseCommand extends HostsCommand {
         Rollout rollout = session.rollout(target, true);
         ReleaseChange change = rollout.releaseChange(repairs);
         change.checkLog();
-        change.checkJava();
+        rollout.checkJava();
         change.checkNodes();
         if (!ignoreMissingPrograms) {
             change.checkPrograms();

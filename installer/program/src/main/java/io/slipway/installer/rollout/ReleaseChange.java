@@ -9,7 +9,6 @@ import io.slipway.client.json.Json;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
-import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.Compatibility;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.version.Build;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,25 +66,6 @@ public final class ReleaseChange {
         levels.forEach((spec, outcome) -> outcome.failure().ifPresent(failure -> work.fail(spec, failure)));
         work.throwIfMasterFailed("nothing was changed");
         return levels.values().stream().mapToInt(Outcome::orThrow).max().orElseThrow();
-    }
-
-    /** @throws RolloutException if a host that responds has no Java for the release */
-    public void checkJava() {
-        List<String> lacking = new ArrayList<>();
-        setting.fleet()
-                .onAll(setting.inventory().hosts(), (_, host) -> Facts.of(host, setting.inventory(), setting.clock()))
-                .forEach((spec, outcome) -> outcome.value().ifPresent(facts -> {
-                    try {
-                        facts.javaHome(
-                                setting.inventory(), setting.release().id().java());
-                    } catch (HostException e) {
-                        lacking.add("\n  " + spec.address() + ": " + e.getMessage());
-                    }
-                }));
-        if (!lacking.isEmpty()) {
-            throw new RolloutException("release " + setting.release().id().id()
-                    + " cannot run on all hosts. Nothing was changed:" + String.join("", lacking));
-        }
     }
 
     /** @throws RolloutException if a master or an agent is too old to work beside this release */

@@ -149,6 +149,25 @@ public final class Rollout {
         }
     }
 
+    /** @throws RolloutException if a host that responds has no Java for the release */
+    public void checkJava() {
+        List<String> lacking = new ArrayList<>();
+        setting.fleet()
+                .onAll(setting.inventory().hosts(), (_, host) -> Facts.of(host, setting.inventory(), setting.clock()))
+                .forEach((spec, outcome) -> outcome.value().ifPresent(facts -> {
+                    try {
+                        facts.javaHome(
+                                setting.inventory(), setting.release().id().java());
+                    } catch (HostException e) {
+                        lacking.add("\n  " + spec.address() + ": " + e.getMessage());
+                    }
+                }));
+        if (!lacking.isEmpty()) {
+            throw new RolloutException("release " + setting.release().id().id()
+                    + " cannot run on all hosts. Nothing was changed:" + String.join("", lacking));
+        }
+    }
+
     /** Plans the steps for these hosts. Hosts that cannot be checked are marked as failed. */
     public Map<Node, List<Step>> plan(List<Node> nodes) {
         Secrets secrets = setting.secrets().apply(nodes).with(logKeys.of(nodes));

@@ -122,15 +122,13 @@ class RolloutTest {
 
     @Test
     void refusesAnotherReleaseWhileAnAgentHasOnlyAnOlderJava() {
-        rollout(Optional.empty()).releaseChange(false).checkJava();
+        rollout(Optional.empty()).checkJava();
         hosts.get("10.0.0.3").facts("os=debian 13\njava=21 /usr/lib/jvm/java-21");
 
-        assertThatThrownBy(rollout(Optional.empty()).releaseChange(false)::checkJava)
+        assertThatThrownBy(rollout(Optional.empty())::checkJava)
                 .hasMessageContainingAll("10.0.0.3: no Java 25 or newer", "install openjdk-25-jre-headless")
                 .hasMessageNotContaining("10.0.0.1");
-        rollout(Optional.of(new BundledJava("Linux", "x86_64")))
-                .releaseChange(false)
-                .checkJava();
+        rollout(Optional.of(new BundledJava("Linux", "x86_64"))).checkJava();
     }
 
     @Test
