@@ -159,7 +159,7 @@ public final class Rollout {
                         facts.javaHome(
                                 setting.inventory(), setting.release().id().java());
                     } catch (HostException e) {
-                        lacking.add("\n  " + spec.address() + ": " + e.getMessage());
+                        lacking.add("\n  " + spec.address() + ": " + e.found() + "; " + e.remedy());
                     }
                 }));
         if (!lacking.isEmpty()) {
