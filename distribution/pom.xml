@@ -138,7 +138,7 @@
                                 <artifactItem>
                                     <groupId>org.bitbucket.b_c</groupId>
                                     <artifactId>jose4j</artifactId>
-                                    <version>0.9.7</version>
+                                    <version>0.9.6</version>
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${slipway.layout}/lib/programs</outputDirectory>

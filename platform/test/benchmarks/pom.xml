@@ -147,11 +147,6 @@
                     <groupId>com.microsoft.playwright</groupId>
                     <artifactId>driver-bundle</artifactId>
                 </exclusion>
-                <exclusion>
-                    <!-- The agent brings another version. -->
-                    <groupId>com.google.code.gson</groupId>
-                    <artifactId>gson</artifactId>
-                </exclusion>
             </exclusions>
         </dependency>
     </dependencies>
