@@ -21,10 +21,10 @@ jobs:
       image: debian:12
       options: --privileged --cgroupns=host --init --shm-size=1g --volume /tmp
     steps:
-      - name: Install Git, and the Java of Cassandra
+      - name: Install Git
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates git openjdk-17-jdk-headless
+          apt-get install -y -qq --no-install-recommends ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:

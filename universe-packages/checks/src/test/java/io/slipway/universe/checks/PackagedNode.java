@@ -9,6 +9,8 @@ import io.slipway.artifacts.FetchListener;
 import io.slipway.artifacts.FetchRequest;
 import io.slipway.artifacts.Fetcher;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.marathonapi.JdkRange;
+import io.slipway.testing.Java17;
 import io.slipway.testing.JavaOptions;
 import io.slipway.testing.Ports;
 import java.io.IOException;
@@ -153,16 +155,19 @@ final class PackagedNode implements AutoCloseable {
         environment.put("HOST", host);
         environment.put("SLIPWAY_URL", frontDoor.toString());
         environment.put("SLIPWAY_INSTANCE_INDEX", Integer.toString(index));
-        environment.put(
-                "PATH",
-                Path.of(System.getProperty("java.home"), "bin") + ":"
-                        + environment.getOrDefault("PATH", "/usr/bin:/bin"));
+        environment.put("PATH", javaHome().resolve("bin") + ":" + environment.getOrDefault("PATH", "/usr/bin:/bin"));
         ports.forEach((name, port) -> environment.put("PORT_" + name.toUpperCase(), Integer.toString(port)));
         process = builder.directory(sandbox.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(sandbox.resolve("log").toFile()))
                 .start();
+    }
+
+    private Path javaHome() {
+        boolean fits = JdkRange.parse(app.at("/labels/SLIPWAY_JDK").asText("17-"))
+                .contains(Runtime.version().feature());
+        return fits ? Path.of(System.getProperty("java.home")) : Java17.home();
     }
 
     /** Waits until the app's own health check succeeds. */

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.testing;
 
+import io.slipway.testing.Java17;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -112,7 +113,7 @@ public final class CassandraServer implements AutoCloseable {
                 "-cp",
                 MavenJars.classPath(JARS),
                 "org.apache.cassandra.service.CassandraDaemon"));
-        process = ChildProcess.java(folder, folder.resolve("out.log"), Map.of(), arguments);
+        process = ChildProcess.java(Java17.home(), folder, folder.resolve("out.log"), Map.of(), arguments);
     }
 
     /** Waits until it serves. */

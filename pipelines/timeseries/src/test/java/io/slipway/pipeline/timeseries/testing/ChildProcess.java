@@ -34,11 +34,17 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts {@code java} with arguments in a folder. */
     public static ChildProcess java(Path folder, Path log, Map<String, String> environment, List<String> arguments) {
+        return java(Path.of(System.getProperty("java.home")), folder, log, environment, arguments);
+    }
+
+    /** The same with the Java in {@code home}. */
+    public static ChildProcess java(
+            Path home, Path folder, Path log, Map<String, String> environment, List<String> arguments) {
         var command = new ArrayList<String>();
         if (Boolean.getBoolean(OWN_SESSIONS) && Files.isExecutable(SETSID)) {
             command.add(SETSID.toString());
         }
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(home.resolve("bin/java").toString());
         command.addAll(JavaOptions.words());
         command.addAll(arguments);
         return start(folder, log, environment, command);

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.testing;
 
 import io.slipway.testing.Await;
+import io.slipway.testing.Java17;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +61,7 @@ public final class KairosServer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         process = ChildProcess.java(
+                Java17.home(),
                 folder,
                 folder.resolve("out.log"),
                 Map.of(),
