@@ -28,6 +28,7 @@ class JavaChecksTest {
     void findsFaultsInFilesThatABuildHasAlreadyCompiled() throws IOException {
         String classPath = System.getProperty("java.class.path");
         write("pom.xml", "<module>m</module>");
+        write("m/pom.xml", "");
         write("m/target/test.classpath", classPath);
         String[] build = {
             "-proc:none",

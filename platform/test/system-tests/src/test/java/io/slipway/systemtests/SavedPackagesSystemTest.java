@@ -98,6 +98,7 @@ class SavedPackagesSystemTest {
                     .hasSameSizeAs(superseded())
                     .contains("slipway package update timeseries --app-id /shop/timeseries-1");
             shell.run("slipway package uninstall spark --app-id /spark-2");
+            createMissingSecrets(cluster, shell);
             String output = shell.run(updates(cluster).stream()
                     .filter(update -> !update.endsWith("/spark-2"))
                     .collect(Collectors.joining("\n")));
@@ -112,6 +113,18 @@ class SavedPackagesSystemTest {
             assertThat(cluster.json("/v2/apps/edge-0").at("/app/everyNode").asBoolean())
                     .isTrue();
         }
+    }
+
+    /** The saved services have never started, so nobody has given them their secrets. An update refuses that. */
+    private static void createMissingSecrets(Slipway cluster, TypedCommands shell) {
+        List<String> present = List.of(shell.run("slipway secret list").split("\\s+"));
+        cluster.json("/v2/apps")
+                .path("apps")
+                .valueStream()
+                .flatMap(app -> app.path("secrets").findValuesAsText("source").stream())
+                .distinct()
+                .filter(path -> !present.contains(path))
+                .forEach(path -> shell.run("echo -n value | slipway secret create " + path));
     }
 
     private static List<String> superseded() throws IOException {
