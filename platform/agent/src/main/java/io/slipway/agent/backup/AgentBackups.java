@@ -5,6 +5,7 @@ import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.Tar;
 import io.slipway.mesosapi.agent.BackupCalls;
+import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,8 +112,8 @@ public final class AgentBackups {
                 .map(folder -> Path.of(folder, "restic"))
                 .filter(file -> file.isAbsolute() && Files.isExecutable(file))
                 .findFirst()
-                .orElseThrow(() -> new IOException(
-                        "restic is not installed; install it there, or run 'slipway install backup --volumes'"));
+                .orElseThrow(() ->
+                        new IOException("restic is not installed; install it there, or run 'slipway install backup'"));
     }
 
     /** A folder of the same name on this node's own disk would be lost together with the volumes. */
@@ -224,16 +226,22 @@ public final class AgentBackups {
         Optional<ResticSnapshot> newest = ResticSnapshot.good(earlier).stream().findFirst();
         List<VolumeUser> hooked = VolumeUser.withCommands(users.apply(order.id()));
         List<String> warnings = new ArrayList<>();
+        Selection saved;
         ConsistentCopy copy;
         Restic.Pass pass;
         try {
             hooks.before(hooked, order.rules().timeout());
-            copy = new ConsistentCopy(
-                    restic, select(restic, folder, order.rules(), hooked), newest.map(ResticSnapshot::id), clock);
+            saved = select(restic, folder, order.rules(), hooked);
+            copy = new ConsistentCopy(restic, saved, newest.map(ResticSnapshot::id), clock);
             restic.flush(folder);
             pass = copy.take(() -> users.apply(order.id()), order.rules().pause());
         } finally {
             warnings.addAll(hooks.after(hooked, order.rules().timeout()));
+        }
+        boolean dump = order.rules().prepared() && !saved.only().isEmpty();
+        if (dump && pass.bytes() == 0) {
+            throw new IOException("the command backup.before has left " + String.join(", ", saved.only())
+                    + " empty, so the earlier backups stay the newest");
         }
         BackupCalls.Snapshot taken = new BackupCalls.Snapshot(
                 newest.map(ResticSnapshot::number).orElseGet(() -> highest(order.earlier())) + 1,
@@ -241,15 +249,26 @@ public final class AgentBackups {
                 pass.bytes());
         requireLoaded(folder); // a restore may have come between
         restic.markGood(pass, taken.number());
+        Duration watched = Duration.ofDays(Math.max(1, order.keep().days()));
+        Optional<ResticSnapshot> larger = ResticSnapshot.muchLarger(
+                        earlier, saved.only(), pass.bytes(), taken.time().minus(watched))
+                .filter(_ -> dump);
+        larger.map(ResticSnapshot::shown).ifPresent(before -> warnings.add(shrunk(before, taken, watched)));
+        List<String> needless = new ArrayList<>(copy.drafts());
+        needless.addAll(ResticSnapshot.expired(earlier, taken.time(), order.keep()));
+        larger.map(ResticSnapshot::id).ifPresent(needless::remove);
         try {
-            restic.forget(Stream.concat(
-                            copy.drafts().stream(),
-                            ResticSnapshot.expired(earlier, taken.time(), order.keep()).stream())
-                    .toList());
+            restic.forget(needless);
         } catch (IOException e) {
             warnings.add("old backups remain, because " + e.getMessage());
         }
         return new BackupCalls.Taken(taken, copy.paused(), String.join("; ", warnings));
+    }
+
+    private static String shrunk(BackupCalls.Snapshot before, BackupCalls.Snapshot now, Duration watched) {
+        return "its dump has shrunk from " + Format.number(before.bytes()) + " to " + Format.number(now.bytes())
+                + " bytes; if data was lost, restore with --snapshot " + before.number() + ", which is kept until "
+                + before.time().plus(watched).truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** A number must not mean two backups of one volume. An unreadable old repository must not prevent new ones. */

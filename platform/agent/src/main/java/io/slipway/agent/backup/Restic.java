@@ -51,9 +51,16 @@ record Restic(ResticShell shell) {
         done
         """;
 
-    /** With the snapshot, and the owner and mode of the volume's own folder, which restic does not save. */
+    /**
+     * With the snapshot, and the owner and mode of the volume's own folder, which restic does not save. Restic 0.14
+     * fills the holes of sparse files, so they are dug again.
+     */
     private static final String RESTORE = """
-        [ -z "$1" ] || restic restore --no-lock --verify --target . "$1" || exit
+        sparse=$(restic restore --help | grep -o -e --sparse | head -n 1)
+        [ -z "$1" ] || restic restore --no-lock --verify $sparse --target . "$1" || exit
+        [ -n "$sparse" ] || find . -type f -size +64k -exec sh -c '
+          for file; do time=$(stat -c %y "$file") && fallocate -d "$file" && touch -m -d "$time" "$file"; done
+          ' sh {} + 2>/dev/null
         find . \\( -type b -o -type c \\) -delete
         chmod "${2##*:}" . || exit
         [ "$(id -u)" != 0 ] || chown "${2%:*}" .

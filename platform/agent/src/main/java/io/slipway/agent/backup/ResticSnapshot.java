@@ -17,6 +17,8 @@ import java.util.Set;
  * @param excludes the patterns with which it was taken
  */
 record ResticSnapshot(String id, String time, List<String> tags, List<String> excludes) {
+    private static final int SHRUNK = 10;
+
     static final String GOOD = "good";
 
     /** Marks all snapshots of agents; others are never deleted. */
@@ -54,6 +56,15 @@ record ResticSnapshot(String id, String time, List<String> tags, List<String> ex
                 .filter(one -> one.tags.contains(OWN) && one.tags.contains(GOOD))
                 .sorted(Comparator.comparingLong(ResticSnapshot::number).reversed())
                 .toList();
+    }
+
+    /** Returns the last backup of the same dump that was ten times as large, unless it is older than this. */
+    static Optional<ResticSnapshot> muchLarger(
+            List<ResticSnapshot> earlier, List<String> only, long bytes, Instant oldest) {
+        return good(earlier).stream()
+                .filter(one -> Selection.onlyOf(one.excludes).equals(only) && one.whole("bytes") / SHRUNK > bytes)
+                .findFirst()
+                .filter(one -> one.shown().time().isAfter(oldest));
     }
 
     /** Returns the ids of those that are not needed once a further good backup was taken at this time. */

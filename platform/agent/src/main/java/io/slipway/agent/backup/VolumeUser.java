@@ -77,12 +77,11 @@ public record VolumeUser(String name, Map<String, String> labels, Container cont
         }
         String what = "the command backup." + hook.name().toLowerCase(Locale.ROOT);
         AtomicReference<String> errors = new AtomicReference<>("");
-        Exec exec =
-                new Exec(List.of("/bin/sh", "-c", command(hook)), null, null, (bytes, sizes) -> {}, (error, bytes) -> {
-                    if (error) {
-                        errors.updateAndGet(text -> end(text + new String(bytes, StandardCharsets.UTF_8), OUTPUT_KEPT));
-                    }
-                });
+        Exec exec = new Exec(HookCommand.of(hook, command(hook)), null, null, (bytes, sizes) -> {}, (error, bytes) -> {
+            if (error) {
+                errors.updateAndGet(text -> end(text + new String(bytes, StandardCharsets.UTF_8), OUTPUT_KEPT));
+            }
+        });
         int code = TimeLimit.of(
                 limit,
                 what + " took more than " + limit.toSeconds() + " s; raise backup.timeout",

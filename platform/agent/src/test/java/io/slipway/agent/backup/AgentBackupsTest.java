@@ -116,6 +116,19 @@ class AgentBackupsTest {
 
     @Test
     @SlowTest
+    void givesBackSparseFilesWithTheirHolesAndTimes() throws Exception {
+        shell(volume, "truncate -s 40M disk; echo end >>disk; touch -d @1000000000 disk");
+        take(List.of());
+
+        Path restored = restore(1);
+
+        assertThat(restored.resolve("disk")).hasSameBinaryContentAs(volume.resolve("disk"));
+        assertThat(shell(restored, "stat -c %Y disk")).isEqualTo("1000000000");
+        assertThat(Long.parseLong(shell(restored, "du -k disk | cut -f 1"))).isLessThan(1024);
+    }
+
+    @Test
+    @SlowTest
     void savesAVolumeWithOnlyExcludedFiles() throws Exception {
         Files.createFile(volume.resolve("cache"));
         assertThat(take(List.of(), "cache").snapshot().number()).isEqualTo(1);

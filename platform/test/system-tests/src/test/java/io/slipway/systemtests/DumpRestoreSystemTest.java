@@ -112,6 +112,32 @@ class DumpRestoreSystemTest {
     }
 
     @Test
+    void aDumpThatFailsOrShrinksCostsNoGoodBackup() throws IOException {
+        slipway = Slipway.up(folder.resolve("home"));
+        Path source = Files.writeString(folder.resolve("source"), "row\n".repeat(1000));
+        deploy("""
+            {id: /db, cmd: sleep 900, cpus: 0.1, mem: 32Mi, volumes: ["files:data:10Mi"],
+             backup: {before: "cat @/source | cat >data/dump", only: dump}}
+            """);
+        cli(
+                0,
+                "backup schedule --keep 1 --keep-days 0 --read-back never --key-file " + folder.resolve("key")
+                        + " --to " + folder.resolve("store"));
+
+        Files.delete(source);
+        assertThat(cli(1, "backup run")).contains("backup.before has ended with 1");
+        Files.writeString(source, "");
+        assertThat(cli(1, "backup run")).contains("has left dump empty");
+        Files.writeString(source, "row\n");
+        slipway.cli("backup", "run");
+        slipway.cli("backup", "run");
+
+        assertThat(slipway.cli("health").out()).contains("has shrunk from 4,000 to 4 bytes", "--snapshot 1");
+        cli(0, "backup volume restore /db --snapshot 1 --yes");
+        assertThat(volumes()).anySatisfy(one -> assertThat(one.resolve("dump")).hasSize(4000));
+    }
+
+    @Test
     void usersLoadTheDumpOnceOrWait() throws IOException {
         slipway = Slipway.up(folder.resolve("home"));
         deploy(app("late", OWN, ""));
@@ -123,7 +149,7 @@ class DumpRestoreSystemTest {
         for (Path volume : volumes()) {
             Files.writeString(volume.resolve("rows"), "row");
         }
-        cli(0, "backup schedule --volumes --key-file " + folder.resolve("key") + " --to " + folder.resolve("store"));
+        cli(0, "backup schedule --key-file " + folder.resolve("key") + " --to " + folder.resolve("store"));
 
         assertThat(cli(0, "backup volume restore /late --yes"))
                 .contains("backup.restore", "slipway volume accept /late");
