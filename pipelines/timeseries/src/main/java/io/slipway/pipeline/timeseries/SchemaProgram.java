@@ -108,6 +108,15 @@ public final class SchemaProgram {
         Migrator.Outcome done = migrate(new Migrator(keyspace, copies), keyspace);
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
+            if (replicas == 0) {
+                Boolean unused = program.retry(
+                        () -> {
+                            keyspace.followNodes();
+                            return true;
+                        },
+                        StoreException.class,
+                        status);
+            }
             maintain(done, keyspace);
             program.awaitStop();
         }

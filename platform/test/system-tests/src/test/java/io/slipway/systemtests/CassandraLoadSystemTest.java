@@ -39,12 +39,16 @@ class CassandraLoadSystemTest {
     }
 
     private void install(int replaceLostAfterSeconds) {
+        install(3, replaceLostAfterSeconds);
+    }
+
+    private void install(int nodes, int replaceLostAfterSeconds) {
         fleet.run(
                 "package",
                 "install",
                 "cassandra",
                 "--wait",
-                "--set=node.count=3",
+                "--set=node.count=" + nodes,
                 "--set=node.heap=192",
                 "--set=node.replace-lost-after=" + replaceLostAfterSeconds,
                 "--set=backup.location=" + backups,
@@ -57,11 +61,15 @@ class CassandraLoadSystemTest {
     }
 
     private QuorumClient client() {
+        return client(3);
+    }
+
+    private QuorumClient client(int copies) {
         List<InetSocketAddress> nodes = fleet.frontDoor(0).running("cassandra").stream()
                 .map(task -> new InetSocketAddress(
                         task.path("host").asText(), task.path("ports").path(0).asInt()))
                 .toList();
-        return new QuorumClient(nodes);
+        return new QuorumClient(nodes, copies);
     }
 
     private static void assertNothingIsLost(QuorumClient client) throws InterruptedException {
@@ -89,6 +97,50 @@ class CassandraLoadSystemTest {
             fleet.run("app", "scale", "cassandra", "3", "--wait");
             assertNothingIsLost(client);
         }
+    }
+
+    @Test
+    void noRowIsLostWhileOneNodeBecomesThreeAndOneAgain() throws Exception {
+        install(1, 0);
+        try (QuorumClient client = client(1)) {
+            client.execute("ALTER TABLE load.rows WITH comment = 'replicas follow the nodes'");
+            client.execute("CREATE KEYSPACE shop WITH replication = {'class':'SimpleStrategy','replication_factor':1}");
+            client.execute("CREATE TABLE shop.orders (a int PRIMARY KEY)");
+            for (int row = 0; row < 100; row++) {
+                client.execute("INSERT INTO shop.orders (a) VALUES (?)", row);
+            }
+            client.start();
+
+            fleet.run("app", "scale", "cassandra", "3", "--wait");
+            Slipway.await(
+                    "three replicas", LIMIT, () -> replication(client, "load").contains("=3") ? true : null);
+            service("plan show add-replicas --wait");
+            assertThat(replication(client, "shop")).contains("=1");
+            assertThat(fleet.frontDoor(0).cli("service cassandra replace cassandra-1 --yes --wait".split(" ")))
+                    .satisfies(
+                            refused -> assertThat(refused.out() + refused.err()).contains("only copy of rows of shop"));
+            service("plan stop replace");
+            service("plan start add-replicas -p keyspace=shop --wait");
+            service("replace cassandra-1 --yes --wait");
+            assertThat(client.execute("SELECT a FROM shop.orders").all()).hasSize(100);
+            assertNothingIsLost(client);
+
+            fleet.run("app", "scale", "cassandra", "1", "--wait");
+            Slipway.await(
+                    "one replica", LIMIT, () -> replication(client, "load").contains("=1") ? true : null);
+            assertThat(client.stopAndFindMissing()).isEmpty();
+        }
+    }
+
+    private void service(String words) {
+        fleet.run(("service cassandra " + words).split(" "));
+    }
+
+    private static String replication(QuorumClient client, String keyspace) {
+        return String.valueOf(client.execute(
+                        "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = '" + keyspace + "'")
+                .one()
+                .getObject(0));
     }
 
     @Test

@@ -38,6 +38,10 @@ final class QuorumClient implements AutoCloseable {
 
     /** Creates a table with three copies. */
     QuorumClient(List<InetSocketAddress> nodes) {
+        this(nodes, 3);
+    }
+
+    QuorumClient(List<InetSocketAddress> nodes, int copies) {
         session = CqlSession.builder()
                 .addContactPoints(nodes)
                 .withLocalDatacenter("datacenter1")
@@ -49,8 +53,8 @@ final class QuorumClient implements AutoCloseable {
                         .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
                         .build())
                 .build();
-        session.execute(
-                "CREATE KEYSPACE load WITH replication =" + " {'class':'NetworkTopologyStrategy','datacenter1':3}");
+        session.execute("CREATE KEYSPACE load WITH replication = {'class':'NetworkTopologyStrategy','datacenter1':"
+                + copies + "}");
         session.execute("CREATE TABLE load.rows (a int PRIMARY KEY, b int)");
     }
 

@@ -68,7 +68,7 @@ public final class CassandraNode {
                             new RingEndpoint(cassandra, data.toFile(), app),
                             "/contents",
                             body -> contents(cassandra)));
-            RepairNeed need = new RepairNeed(RepairMark.in(data), node.appId());
+            RepairNeed need = new RepairNeed(RepairMark.in(data));
             Map<String, NodeOperation> operations =
                     new NodeOperations(cassandra.storage(), peers, probe, data, need).all(node, environment);
             OperationServer.serve(server, environment, node.appId(), node.index(), operations);

@@ -5,7 +5,9 @@ import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.cassandra.cluster.CleanupMark;
 import io.slipway.universe.cassandra.cluster.CleanupTurn;
+import io.slipway.universe.cassandra.cluster.KeyspaceReplicas;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.cluster.RepairMark;
 import io.slipway.universe.cassandra.cluster.RepairNeed;
 import io.slipway.universe.cassandra.cluster.RestartGate;
 import io.slipway.universe.discovery.AppState;
@@ -20,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a node does by itself once it has joined: it cleans up after others have joined, notices when a repair is
- * needed, and warns every day of nodes that automatic repair does not reach. Runs on one thread.
+ * What a node does by itself once it has joined: it cleans up after others have joined or left, notices when a repair
+ * is needed, and warns every day of nodes that automatic repair does not reach. Runs on one thread.
  *
  * @param cleanup the operation for all keyspaces
  * @param data the persistent data folder
@@ -40,6 +42,7 @@ record Housekeeping(
             try {
                 lookForMissedRows();
                 cleanUpIfDue();
+                dropReplicasWithoutNodes();
                 if (AutoRepair.isOn() && check % CHECKS_PER_DAY == 0) {
                     repairs.warn(log);
                 }
@@ -62,6 +65,15 @@ record Housekeeping(
             }
         } catch (DiscoveryException e) {
             // A node is starting. What the others said last stays in force.
+        }
+    }
+
+    private void dropReplicasWithoutNodes() {
+        int members = storage.members().size();
+        if (members < 3
+                && storage.changing().isEmpty()
+                && peers.app().get().map(AppState::target).orElse(0) == members) {
+            new KeyspaceReplicas(storage, RepairMark.in(data)).shrinkTo(members);
         }
     }
 

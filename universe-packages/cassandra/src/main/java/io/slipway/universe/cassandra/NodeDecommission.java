@@ -1,13 +1,19 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.client.ClientException;
+import io.slipway.universe.cassandra.beans.Tables;
+import io.slipway.universe.cassandra.cluster.KeyspaceReplicas;
 import io.slipway.universe.cassandra.cluster.LeaveGate;
+import io.slipway.universe.cassandra.cluster.NodeReport;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.cluster.RepairMark;
+import io.slipway.universe.cassandra.maintenance.Maintenance;
 import io.slipway.universe.discovery.DiscoveryException;
 import io.slipway.universe.discovery.shutdown.Decommissioner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,9 +29,18 @@ record NodeDecommission(CassandraMBeans cassandra, Peers peers, Path data) imple
                 return Optional.empty(); // it has no data yet that the others lack
             }
             if (!mode.equals("DECOMMISSIONED")) {
-                List<String> obstacles = LeaveGate.obstacles(cassandra.storage().dataBytes(), peers.reports());
+                Map<Integer, NodeReport> others = peers.reports();
+                List<String> obstacles = LeaveGate.obstacles(cassandra.storage().dataBytes(), others);
                 if (!obstacles.isEmpty()) {
                     return Optional.of(String.join("; ", obstacles));
+                }
+                if (!others.isEmpty()
+                        && new KeyspaceReplicas(cassandra.storage(), RepairMark.in(data)).fillAllNodes()) {
+                    new Maintenance(
+                                    cassandra.storage(),
+                                    new Tables(cassandra.storage().beans()),
+                                    data.toFile()::getUsableSpace)
+                            .repairOwnRanges((done, total, unit) -> {});
                 }
                 cassandra.decommission();
             }

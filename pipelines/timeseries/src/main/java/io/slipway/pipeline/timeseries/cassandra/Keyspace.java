@@ -51,6 +51,15 @@ public final class Keyspace implements AutoCloseable {
                 "CREATE TABLE IF NOT EXISTS %s.migrator (name text PRIMARY KEY, holder text)"));
     }
 
+    /** Asks the package cassandra to give the keyspace a replica for each node, up to three. It must exist. */
+    public void followNodes() {
+        String comment = "comment = 'replicas follow the nodes'";
+        if (!finds("SELECT comment FROM system_schema.tables WHERE keyspace_name = '%s' AND " + comment
+                + " ALLOW FILTERING")) {
+            change(List.of("ALTER TABLE %s.migrator WITH " + comment));
+        }
+    }
+
     /** Who uses a keyspace of this Cassandra, over the same connection. */
     public InstallationTable installations(String keyspace) {
         return new InstallationTable(session, keyspace);

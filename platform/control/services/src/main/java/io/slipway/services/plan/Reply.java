@@ -2,7 +2,9 @@ package io.slipway.services.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The latest reply to a {@link Request}. */
@@ -52,6 +54,17 @@ public sealed interface Reply {
                         .valueStream()
                         .map(JsonNode::asText)
                         .toList())
+                : Optional.empty();
+    }
+
+    /** A plan that a service needs, with the values for it. */
+    record DuePlan(String name, Map<String, String> parameters) {}
+
+    /** The field {@code plan} of that report. */
+    default Optional<DuePlan> duePlan() {
+        return this instanceof Answer answer && answer.yes() && !answer.reason().isEmpty()
+                ? Optional.ofNullable(Json.parse(answer.reason()).get("plan"))
+                        .map(plan -> JsonCodec.PLAIN.read(plan, DuePlan.class))
                 : Optional.empty();
     }
 }

@@ -97,7 +97,10 @@ public final class PlanEngine {
                 events,
                 apps,
                 app -> core.find(app, ServiceSpec.REPLACE).map(PlanRun::startedAt));
-        this.warnings = new WarningWatch(this, apps);
+        this.warnings = new WarningWatch(
+                this,
+                apps,
+                app -> core.all().stream().filter(run -> run.app().equals(app)).toList());
         this.shell = new Shell<>(loop, log, LOG_NAME, core, effect -> {}, new Role());
     }
 
@@ -311,7 +314,7 @@ public final class PlanEngine {
         sessions.keySet()
                 .removeIf(id -> active.stream().noneMatch(run -> run.id().equals(id)));
         active.forEach(run -> read(run, session(run)));
-        warnings.tick(loop.clock().nanoTime());
+        warnings.tick(loop.clock().now(), loop.clock().nanoTime());
         // A failed plan is a problem of its service, and no fault of this master.
         health = UNIT.well("active plans: " + active.size())
                 .withProblems(Stream.concat(

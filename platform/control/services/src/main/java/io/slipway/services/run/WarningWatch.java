@@ -3,7 +3,11 @@ package io.slipway.services.run;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.runtime.health.Problem;
+import io.slipway.services.plan.PlanRun;
 import io.slipway.services.plan.Reply;
+import io.slipway.services.plan.ServiceState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,24 +16,34 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Asks the services with the label {@value #LABEL} for their warnings, such as a failed connector, and reports these as
- * problems. On the leader and on its event loop; costs nothing without such a service.
+ * problems. It starts the plan that a service names as the remedy. On the leader and on its event loop; costs nothing
+ * without such a service.
  */
 final class WarningWatch {
     private static final String LABEL = "SLIPWAY_SERVICE_WARNINGS";
     private static final long PERIOD_NANOS = 5_000_000_000L;
+    private static final Set<String> AUTOMATIC = Set.of("repair", "add-replicas");
     private static final int CAUSE_MAX = 500;
+    /** The least time between two starts of a plan, after a run that was complete, and after one that was stopped. */
+    private static final Duration AFTER_SUCCESS = Duration.ofMinutes(5);
+
+    private static final Duration AFTER_STOP = Duration.ofHours(6);
 
     private final PlanEngine engine;
+    private final Function<String, List<PlanRun>> runs;
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final Set<String> asking = new HashSet<>();
     private final Map<String, Problem> problems = new TreeMap<>();
     private long nextNanos = Long.MIN_VALUE;
 
-    WarningWatch(PlanEngine engine, EndpointFeed apps) {
+    /** @param runs the last run of each plan of an app */
+    WarningWatch(PlanEngine engine, EndpointFeed apps, Function<String, List<PlanRun>> runs) {
+        this.runs = runs;
         this.engine = engine;
         apps.subscribe((before, after) -> before.changesTo(after, (id, old, now) -> {
             if (now != null && now.app().instances() > 0 && isWatched(now.app().labels())) {
@@ -57,25 +71,46 @@ final class WarningWatch {
         problems.clear();
     }
 
-    void tick(long nanos) {
+    void tick(Instant now, long nanos) {
         problems.keySet().retainAll(watched);
         if (nanos >= nextNanos) {
             nextNanos = nanos + PERIOD_NANOS;
-            watched.stream().filter(asking::add).forEach(this::ask);
+            watched.stream().filter(asking::add).forEach(app -> ask(app, now));
         }
     }
 
     /** A service that does not answer keeps its problem. */
-    private void ask(String app) {
-        CompletableFuture<Optional<List<String>>> asked = engine.state(app)
-                .thenCompose(state -> engine.report(state.orElseThrow(), "warnings", ""))
-                .thenApply(Reply::warnings);
-        engine.onLoop(asked, (warnings, failure) -> {
+    private void ask(String app, Instant now) {
+        // What a node says during a plan may be out of date at its end.
+        boolean idle = runs.apply(app).stream().noneMatch(PlanRun::isActive);
+        CompletableFuture<Report> asked = engine.state(app)
+                .thenApply(Optional::orElseThrow)
+                .thenCompose(state -> engine.report(state, "warnings", "")
+                        .thenApply(reply -> new Report(state, reply.warnings(), reply.duePlan())));
+        engine.onLoop(asked, (report, failure) -> {
             asking.remove(app);
             if (failure == null) {
-                warnings.ifPresent(all -> note(app, String.join("; ", all)));
+                report.warnings().ifPresent(all -> note(app, String.join("; ", all)));
+                report.plan()
+                        .filter(plan -> idle && !ranRecently(app, plan.name(), now))
+                        .ifPresent(plan -> start(report.state(), plan));
             }
         });
+    }
+
+    private record Report(ServiceState state, Optional<List<String>> warnings, Optional<Reply.DuePlan> plan) {}
+
+    private boolean ranRecently(String app, String plan, Instant now) {
+        return runs.apply(app).stream()
+                .filter(run -> run.plan().equals(plan))
+                .anyMatch(run -> now.isBefore(run.startedAt().plus(run.isComplete() ? AFTER_SUCCESS : AFTER_STOP)));
+    }
+
+    /** A node must not have other nodes restarted or deleted. After a refusal the warning stays. */
+    private void start(ServiceState state, Reply.DuePlan plan) {
+        if (AUTOMATIC.contains(plan.name())) {
+            var _ = engine.start(state, plan.name(), plan.parameters());
+        }
     }
 
     private void note(String app, String cause) {

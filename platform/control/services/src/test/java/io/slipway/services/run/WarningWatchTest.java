@@ -8,6 +8,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.services.plan.PlanRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
 class WarningWatchTest {
     private static final String FAILED = "{\"warnings\":[\"a has failed\",\"b too\"]}";
 
+    private static final String ASKS =
+            "{\"warnings\":[],\"plan\":{\"name\":\"%s\",\"parameters\":{\"keyspace\":\"a\"}}}";
     private final SimulatedTime time = new SimulatedTime();
     private final FakeService service = new FakeService(time, new Random(1), 1);
     private final MemoryLog log = MemoryLog.single(new MemoryDisk());
@@ -46,6 +49,34 @@ class WarningWatchTest {
         assertThat(after(true, "{\"warnings\":[]}")).isEmpty();
         assertThat(after(true, FAILED)).hasSize(1);
         assertThat(after(false, FAILED)).isEmpty();
+    }
+
+    @Test
+    void startsTheRepairThatAServiceAsksForButNotAgainAtOnce() {
+        service.label =
+                "{\"plans\":{\"repair\":{\"phases\":[{\"name\":\"a\",\"steps\":[{\"run\":\"repair\",\"on\":\"each\"}]}]}}}";
+        log.start();
+        after(true, ASKS.formatted("repair"));
+        PlanRun first = runs().getFirst();
+        assertThat(first.parameters()).containsEntry("keyspace", "a");
+
+        time.advance(Duration.ofMinutes(4));
+        assertThat(runs()).singleElement().matches(run -> run.id().equals(first.id()) && run.isComplete());
+        time.advance(Duration.ofMinutes(2));
+        assertThat(runs()).noneMatch(run -> run.id().equals(first.id()));
+    }
+
+    @Test
+    void aServiceCannotAskForAPlanThatStopsOrDeletes() {
+        log.start();
+        after(true, ASKS.formatted("restart"));
+        assertThat(runs()).isEmpty();
+    }
+
+    private List<PlanRun> runs() {
+        var views = engine.runs("/db");
+        time.settle();
+        return views.join().stream().map(PlanView::run).toList();
     }
 
     @Test

@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Says that this node has seen rows lose a copy, which only a repair brings back.
+ * Says that this node has seen rows lose a copy, or gain an empty one, which only a repair fills.
  *
- * @param file beside the data
+ * @param file beside the data; it lists the keyspaces, or is empty for all
  */
 public record RepairMark(Path file) {
     /** @param data the persistent data folder */
@@ -22,11 +24,43 @@ public record RepairMark(Path file) {
         return Files.exists(file);
     }
 
-    /** Sets or removes it. */
+    /** Sets it for all keyspaces, or removes it. */
     public void set(boolean due) {
+        write(due, List.of());
+    }
+
+    /** Sets it for these keyspaces too. */
+    void add(List<String> keyspaces) {
+        if (!keyspaces.isEmpty() && !(isDue() && listed().isEmpty())) {
+            write(
+                    true,
+                    Stream.concat(listed().stream(), keyspaces.stream())
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    /** @param keyspaces none for all */
+    void repaired(List<String> keyspaces) {
+        List<String> left =
+                listed().stream().filter(one -> !keyspaces.contains(one)).toList();
+        if (keyspaces.isEmpty() || !listed().isEmpty()) {
+            write(!keyspaces.isEmpty() && !left.isEmpty(), left);
+        }
+    }
+
+    private List<String> listed() {
+        try {
+            return isDue() ? Files.readAllLines(file) : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file + ": " + e, e);
+        }
+    }
+
+    private void write(boolean due, List<String> keyspaces) {
         try {
             if (due) {
-                WholeFile.replace(file, "");
+                WholeFile.replace(file, String.join("\n", keyspaces));
             } else {
                 Files.deleteIfExists(file);
             }

@@ -1,6 +1,6 @@
 package io.slipway.universe.cassandra.cluster;
 
-import io.slipway.client.json.Json;
+import io.slipway.universe.cassandra.maintenance.Parameters;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,22 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Warns while any node has a {@link RepairMark}, since the leader asks only one. One thread tells it what it sees; any
- * may ask.
+ * Knows whether any node has a {@link RepairMark}, since the leader asks only one. One thread tells it what it sees;
+ * any may ask.
  */
 public final class RepairNeed {
     /** Cassandra's {@code max_hint_window}, less two intervals between looks. */
     private static final Duration HINTED = Duration.ofHours(3).minusMinutes(2);
 
     private final RepairMark mark;
-    private final String service;
     private final Map<String, Instant> downSince = new HashMap<>();
     private volatile boolean ofOthers;
 
-    /** @param app the id of this node's app */
-    public RepairNeed(RepairMark mark, String app) {
+    public RepairNeed(RepairMark mark) {
         this.mark = mark;
-        this.service = app.replaceFirst("^/", "");
     }
 
     /** Takes the members that do not answer. After a while, nobody keeps the writes that they miss. */
@@ -42,23 +39,17 @@ public final class RepairNeed {
         ofOthers = others.stream().anyMatch(NodeReport::repairDue);
     }
 
-    /** Returns the operation {@code repair}, which now removes the mark when it has covered all keyspaces. */
+    /** Returns the operation {@code repair}, which now removes the mark for the keyspaces that it has covered. */
     public NodeOperation endedBy(NodeOperation repair) {
         return (values, progress) -> {
             String result = repair.run(values, progress);
-            if (values.getOrDefault("keyspace", "").isBlank()) {
-                mark.set(false);
-            }
+            mark.repaired(new Parameters("repair", values, "keyspace", "pod").list("keyspace"));
             return result;
         };
     }
 
-    /** The report {@code show-warnings}. */
-    public String warnings() {
-        String warning = "reads can miss acknowledged rows, because a node has lost its data or was down for three"
-                + " hours; when all nodes serve, run 'slipway service " + service + " plan start repair'";
-        return Json.object()
-                .with("warnings", Json.texts(ofOthers || mark.isDue() ? List.of(warning) : List.of()))
-                .toString();
+    /** Whether this node has a mark, or another one had when it last reported. */
+    boolean isDue() {
+        return ofOthers || mark.isDue();
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra.cluster;
 
+import io.slipway.universe.cassandra.beans.SingleReplicas;
 import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import java.io.File;

@@ -13,14 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RepairNeedTest {
-    private static final String NONE = "{\"warnings\":[]}";
     private static final NodeOperation.Progress SILENT = (done, total, unit) -> {};
 
     @TempDir
     Path data;
 
     private RepairNeed started() {
-        return new RepairNeed(RepairMark.in(data), "/shop/db");
+        return new RepairNeed(RepairMark.in(data));
     }
 
     private static Instant minute(int number) {
@@ -28,15 +27,15 @@ class RepairNeedTest {
     }
 
     @Test
-    void threeHoursOfDowntimeAreAWarningUntilAllKeyspacesAreRepaired() throws InterruptedException {
+    void threeHoursOfDowntimeNeedARepairUntilAllKeyspacesAreRepaired() throws InterruptedException {
         RepairNeed need = started();
         need.down(List.of("a"), minute(0));
         need.down(List.of("b"), minute(100));
         need.down(List.of("a", "b"), minute(200));
-        assertThat(need.warnings()).as("a was back in between").isEqualTo(NONE);
+        assertThat(need.isDue()).as("a was back in between").isFalse();
         need.down(List.of("b"), minute(280));
         need.down(List.of(), minute(281));
-        assertThat(started().warnings()).contains("slipway service shop/db plan start repair");
+        assertThat(started().isDue()).isTrue();
 
         NodeOperation failing = need.endedBy((values, progress) -> {
             throw new IllegalStateException("a node is down");
@@ -44,18 +43,33 @@ class RepairNeedTest {
         assertThatThrownBy(() -> failing.run(Map.of(), SILENT)).hasMessage("a node is down");
         NodeOperation repair = need.endedBy((values, progress) -> "repaired");
         assertThat(repair.run(Map.of("keyspace", "one"), SILENT)).isEqualTo("repaired");
-        assertThat(need.warnings()).isNotEqualTo(NONE);
+        assertThat(need.isDue()).isTrue();
         repair.run(Map.of(), SILENT);
-        assertThat(need.warnings()).isEqualTo(NONE);
+        assertThat(need.isDue()).isFalse();
     }
 
     @Test
-    void anyNodeWarnsOfTheMarkOfAnother() {
+    void newReplicasNeedOnlyTheRepairOfTheirKeyspacesAndHideNoOtherNeed() {
+        RepairMark mark = RepairMark.in(data);
+        mark.add(List.of("a", "b"));
+        mark.repaired(List.of("a"));
+        assertThat(mark.isDue()).isTrue();
+        mark.repaired(List.of("b"));
+        assertThat(mark.isDue()).isFalse();
+
+        mark.set(true);
+        mark.add(List.of("a"));
+        mark.repaired(List.of("a"));
+        assertThat(mark.isDue()).isTrue();
+    }
+
+    @Test
+    void anyNodeKnowsTheMarkOfAnother() {
         RepairNeed need = started();
         Json marked = new NodeReport("id", "NORMAL", List.of(), Map.of(), 0, 0, false, true).json();
         need.reported(List.of(NodeReport.parse(Json.object().with(NodeReport.FIELD, marked))));
-        assertThat(need.warnings()).contains("reads can miss acknowledged rows");
+        assertThat(need.isDue()).isTrue();
         need.reported(List.of(NodeReport.parse(Json.object())));
-        assertThat(need.warnings()).isEqualTo(NONE);
+        assertThat(need.isDue()).isFalse();
     }
 }

@@ -1,4 +1,4 @@
-package io.slipway.universe.cassandra.cluster;
+package io.slipway.universe.cassandra.beans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

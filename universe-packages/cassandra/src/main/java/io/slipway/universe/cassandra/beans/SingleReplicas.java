@@ -1,4 +1,4 @@
-package io.slipway.universe.cassandra.cluster;
+package io.slipway.universe.cassandra.beans;
 
 import java.util.List;
 import java.util.Map;
@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds keyspaces whose rows are on one node only, so that they are lost with it. Pure. */
-final class SingleReplicas {
+public final class SingleReplicas {
     private static final Pattern REPLICAS = Pattern.compile("=(\\d+)");
 
     /** Has one replica in every cluster, but is not used, because the login of the package needs no roles. */
@@ -15,18 +15,19 @@ final class SingleReplicas {
     private SingleReplicas() {}
 
     /** @param replication how keyspaces are replicated, such as {@code NetworkTopologyStrategy{dc=3}}, by name */
-    static List<String> obstacles(Map<String, String> replication) {
+    public static List<String> obstacles(Map<String, String> replication) {
         return replication.entrySet().stream()
-                .filter(keyspace -> !keyspace.getKey().equals(ROLES) && replicas(keyspace.getValue()) < 2)
+                .filter(keyspace -> !keyspace.getKey().equals(ROLES) && isSingle(keyspace.getValue()))
                 .map(keyspace -> "the keyspace " + keyspace.getKey() + " has only one replica")
                 .toList();
     }
 
-    private static int replicas(String description) {
+    /** Whether a keyspace with this replication has fewer than two replicas in all data centres together. */
+    public static boolean isSingle(String description) {
         int all = 0;
         for (Matcher matcher = REPLICAS.matcher(description); matcher.find(); ) {
             all += Integer.parseInt(matcher.group(1));
         }
-        return all;
+        return all < 2;
     }
 }
