@@ -45,6 +45,9 @@ final class ServerProperties {
         lines.add("log.retention.hours=" + node.retentionHours());
         lines.add("default.replication.factor=" + copies);
         lines.add("min.insync.replicas=" + inSync);
+        if (copies == 1) {
+            lines.add("log.flush.interval.messages=1"); // no other broker has a record that a power cut takes
+        }
         lines.add("offsets.topic.replication.factor=" + copies);
         lines.add("offsets.topic.num.partitions=8");
         lines.add("transaction.state.log.replication.factor=" + copies);

@@ -63,6 +63,7 @@ class ServerPropertiesTest {
                 .containsEntry("log.dirs", "/sandbox/data/logs")
                 .containsEntry("broker.rack", "r1")
                 .containsEntry("default.replication.factor", "1")
+                .containsEntry("log.flush.interval.messages", "1")
                 .containsEntry("offsets.topic.replication.factor", "1")
                 .containsEntry("min.insync.replicas", "1")
                 .containsEntry("log.cleaner.dedupe.buffer.size", Integer.toString(16 << 20));
@@ -79,6 +80,7 @@ class ServerPropertiesTest {
                 .containsEntry("node.id", "1")
                 .containsEntry("controller.quorum.voters", "0@a:1,1@b:2,2@c:3")
                 .containsEntry("default.replication.factor", "3")
+                .doesNotContainKey("log.flush.interval.messages")
                 .containsEntry("min.insync.replicas", "2")
                 .containsEntry("transaction.state.log.min.isr", "2")
                 .containsEntry("share.coordinator.state.topic.replication.factor", "3")
