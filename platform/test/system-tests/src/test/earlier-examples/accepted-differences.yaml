@@ -28,3 +28,7 @@
   examples: '^slipway audit'
   facts: ['^[-+] out: TIME admin # done PUT /v#/apps/']
   changelog: The audit log says what was done to what
+- cli: [old, new]
+  examples: '^slipway health --production'
+  facts: ['^[-+] out: next: slipway backup schedule ']
+  changelog: A schedule of backups includes volumes unless you switch that off

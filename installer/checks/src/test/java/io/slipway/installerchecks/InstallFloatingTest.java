@@ -82,7 +82,8 @@ class InstallFloatingTest {
         });
         String all = hosts.stream().map(TestHost::address).collect(Collectors.joining(" --master "));
         shell.run("mkdir .ssh && cp " + site.key() + " .ssh/id_ed25519");
-        shell.run("slipway install init --master " + all + " --ssh-user admin --domain example.com --team shop");
+        shell.run("slipway install init --master " + all
+                + " --ssh-user admin --domain example.com --team shop --backups-to none");
         // The engine of the test hosts replaces their resolv.conf at each boot.
         shell.run("sed -i '/^docker:/d; /^dns:/d' cluster.yaml && echo 'masters-address: "
                 + masters.replaceFirst("100$", "254") + "' >>cluster.yaml");

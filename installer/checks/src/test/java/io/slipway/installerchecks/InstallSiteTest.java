@@ -85,7 +85,7 @@ class InstallSiteTest {
         admin.run(
                 "set -e; cd " + desk
                         + "; for v in data uploads; do slipway volume create /site/$v --from $v.tgz; done; slipway deploy -f site --timeout 5m");
-        installer.run(withLocation("backup --volumes --to")).orFail();
+        installer.run(withLocation("backup --to")).orFail();
         upload("c-cluster", script -> admin.run(EXEC + script));
         admin.run("slipway backup run");
 

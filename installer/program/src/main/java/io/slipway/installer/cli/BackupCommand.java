@@ -59,7 +59,8 @@ final class BackupCommand extends HostsCommand {
                 throw CommandException.usage("the installer does not know the key " + key.get()
                         + " of the backups; name its file in --key-file");
             }
-            if (options.addsVolumes() || BackupReport.covered(backups).isPresent()) {
+            if (options.addsVolumes(key.isEmpty())
+                    || BackupReport.covered(backups).isPresent()) {
                 session.provideRestic();
             }
             BackupFolder folder = new BackupFolder(session.running());

@@ -12,6 +12,8 @@ import picocli.CommandLine.Option;
 
 /** The options and questions of {@code init} for the first folder. */
 final class FolderOptions {
+    private static final String NONE = "none";
+
     @Option(names = "--domain", paramLabel = "NAME", description = "Domain whose hosts belong to the first team.")
     private String domain = "";
 
@@ -24,7 +26,8 @@ final class FolderOptions {
     @Option(
             names = "--backups-to",
             paramLabel = "LOCATION",
-            description = "Place for backups: s3://bucket/folder, or a shared folder below /var/backups on the hosts.")
+            description = "Place for backups: s3://bucket/folder, a shared folder below /var/backups on the hosts,"
+                    + " or none. Required.")
     private String backups = "";
 
     @Mixin
@@ -56,7 +59,14 @@ final class FolderOptions {
         if (asks) {
             domain = ask(context, domain, "Domain of your apps, such as example.com (empty for none)", "");
             team = ask(context, team, "First team", FirstFolder.TEAM);
-            backups = ask(context, backups, "Place for backups, such as s3://bucket/folder (empty for none)", "");
+            if (backups.isEmpty()) {
+                // Without a terminal there is no answer, and the file gets examples.
+                backups = context.questions()
+                        .ask("Place for backups, such as s3://bucket/folder, or none", "")
+                        .orElse(NONE)
+                        .strip();
+            }
+            requireBackups();
             if (backups.startsWith("s3://") && bucket.isEmpty()) {
                 bucket.put("s3Endpoint", ask(context, "", "URL of the S3 service", ""));
                 bucket.put("s3Credentials", secret(context, "", "ACCESS-KEY:SECRET-KEY (empty for the hosts' role)"));
@@ -64,11 +74,20 @@ final class FolderOptions {
             alerts = secret(context, alerts, "URL for alerts, such as a webhook of Slack (empty for none)");
             heartbeat = secret(context, heartbeat, "URL that expects a heartbeat (empty for none)");
         }
-        if (bucket.isEmpty() && (domain + team + backups + alerts + alertsType + heartbeat).isEmpty()) {
+        requireBackups();
+        String place = backups.equals(NONE) ? "" : backups;
+        if (bucket.isEmpty() && (domain + team + place + alerts + alertsType + heartbeat).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new FirstFolder(
-                domain, team, backups, bucket, url(context, alerts), alertsType, url(context, heartbeat)));
+                domain, team, place, bucket, url(context, alerts), alertsType, url(context, heartbeat)));
+    }
+
+    private void requireBackups() {
+        if (backups.isEmpty()) {
+            throw CommandException.usage("a cluster needs a place for backups, such as --backups-to s3://bucket/folder;"
+                    + " to do without any, give the word none. Nothing was written");
+        }
     }
 
     private static String ask(InstallerContext context, String given, String question, String otherwise) {

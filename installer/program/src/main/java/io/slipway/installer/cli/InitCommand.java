@@ -29,12 +29,13 @@ import picocli.CommandLine.Option;
         description = {
             "Writes a cluster.yaml with comments, and a folder with edge, a team, backups and receivers of alerts.",
             "Without --master it asks for all values on a terminal, and otherwise writes examples to replace. With"
-                    + " options for hosts only, it writes no folder, and the hosts get neither Docker nor names."
+                    + " options for hosts only and --backups-to none, it writes no folder, and the hosts"
+                    + " get neither Docker nor names."
         },
         footer = {
             "%nExamples:",
             "  slipway install init",
-            "  slipway install init --master 10.0.0.1 --agent 10.0.0.2 --agent 10.0.0.3 --ssh-user admin",
+            "  slipway install init --master 10.0.0.1 --agent 10.0.0.2 --ssh-user admin --backups-to none",
             "  slipway install init --master 10.0.0.1 --master 10.0.0.2 --master 10.0.0.3 --ssh-user admin \\",
             "      --domain example.com --team shop --alerts-to hook.txt --heartbeat-to ping.txt \\",
             "      --backups-to s3://backups/prod --s3-endpoint https://s3.example.com --s3-credentials-file s3.txt"

@@ -166,7 +166,6 @@ public record FirstFolder(
         Map<String, String> schedule = new LinkedHashMap<>();
         schedule.put("to: " + quoted(backups), backups);
         schedule.put("keyFile: " + PrivateFiles.BACKUP_KEY, backups);
-        schedule.put("volumes: true", backups);
         Stream.of("s3Endpoint", "s3Region", "s3Ca")
                 .forEach(field -> schedule.put(field + ": " + quoted(s3(field)), s3(field)));
         schedule.put("s3CredentialsSecret: " + S3_SECRET, s3(CREDENTIALS));

@@ -32,7 +32,7 @@ public record ProgramStep(String root, Duration timeout, Map<String, String> pro
     public record Program(String name, String systemPackage, String version, String again) {
         /** For backups of volumes. */
         public static final Program RESTIC =
-                new Program("restic", "restic", " 0.14 or later", "slipway install backup --volumes");
+                new Program("restic", "restic", " 0.14 or later", "slipway install backup");
 
         /** For edge's floating address and its DNS challenges. */
         public static final List<Program> OF_EDGE = List.of(

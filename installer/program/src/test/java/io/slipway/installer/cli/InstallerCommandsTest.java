@@ -55,7 +55,7 @@ class InstallerCommandsTest {
 
     @Test
     void writesAValidFile() {
-        assertThat(run("install", "init", "--master", "10.0.0.1", "--agent", "10.0.0.2"))
+        assertThat(run("install", "init", "--master", "10.0.0.1", "--agent", "10.0.0.2", "--backups-to", "none"))
                 .isZero();
         assertThat(folder.resolve("cluster.yaml")).exists();
         assertThat(run("install", "validate")).isZero();
@@ -71,7 +71,7 @@ class InstallerCommandsTest {
 
     @Test
     void doesNotWriteAnInvalidFile() {
-        assertThat(run("install", "init", "--master", "10.0.0.1", "--master", "10.0.0.2"))
+        assertThat(run("install", "init", "--master", "10.0.0.1", "--master", "10.0.0.2", "--backups-to", "none"))
                 .isEqualTo(2);
         assertThat(folder.resolve("cluster.yaml")).doesNotExist();
         assertThat(err.toString()).contains("there are 2 masters");
@@ -264,8 +264,15 @@ class InstallerCommandsTest {
     }
 
     @Test
+    void aClusterNeedsAPlaceForBackupsOrTheWordNone() {
+        assertThat(init("--master 10.0.0.1 --domain example.com")).isEqualTo(2);
+        assertThat(err.toString()).contains("--backups-to s3://bucket/folder", "the word none");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
     void aScriptThatNamesOnlyHostsGetsNoFolderAndNoPackages() {
-        assertThat(init("--master 10.0.0.1")).isZero();
+        assertThat(init("--master 10.0.0.1 --backups-to none")).isZero();
         Inventory inventory = ClusterFile.read(folder.resolve("cluster.yaml"))
                 .reading()
                 .inventory()
@@ -302,7 +309,7 @@ class InstallerCommandsTest {
                         "public: false",
                         "every-agent: true",
                         "type: slack",
-                        "volumes: true")
+                        "keyFile: ")
                 .doesNotContain("marker", "heartbeat");
         assertThat(new PrivateFiles(folder.resolve("cluster")).secrets())
                 .isEqualTo(

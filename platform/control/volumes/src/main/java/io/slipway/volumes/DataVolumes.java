@@ -80,7 +80,10 @@ public final class DataVolumes {
         return SINGLE.in(user.labels()).equals("true");
     }
 
-    /** While further instances are leaving, the first one still has data that needs them. */
+    /**
+     * An instance that is alone loses the label that limits backups to such. While further instances are leaving, the
+     * first one still has data that needs them.
+     */
     private static Map<String, String> labels(RunSpec user, VolumeLocation at, VolumeOperations.Inventory inventory) {
         if (!isSingleOnly(user)) {
             return user.labels();
@@ -92,7 +95,8 @@ public final class DataVolumes {
                         .allMatch(other ->
                                 other.location().index() == 0 || other.tasks().isEmpty());
         Map<String, String> labels = new HashMap<>(user.labels());
-        labels.put("SLIPWAY_BACKUP_OFF", String.valueOf(!alone));
+        labels.remove("SLIPWAY_BACKUP_OFF");
+        labels.put("SLIPWAY_BACKUP_SINGLE", String.valueOf(!alone));
         return labels;
     }
 }

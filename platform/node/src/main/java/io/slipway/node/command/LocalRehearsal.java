@@ -138,7 +138,13 @@ public final class LocalRehearsal implements Rehearsal {
                     .map(index -> row.name() + " (instance " + index + ", " + row.path() + ")")
                     .orElse(row.name());
             if (row.skipped() && !row.state().equals("lost")) {
-                return new Volume(name, Outcome.EXEMPT, Optional.empty(), row.note());
+                return row.excluded()
+                        ? new Volume(name, Outcome.EXEMPT, Optional.empty(), row.note())
+                        : new Volume(
+                                name,
+                                Outcome.FAILED,
+                                Optional.empty(),
+                                row.note() + "; to accept that, set backup.off");
             }
             progress.accept("Restoring " + name + ".");
             Optional<Snapshot> newest = Optional.empty();

@@ -14,7 +14,7 @@ public final class VolumeBackup {
         cmd: exec sleep 86400
         container: {type: MESOS, volumes: [{containerPath: data, mode: RW, persistent: {size: 100}}]}' >db.yaml
         "$0" deploy --file db.yaml
-        "$0" backup schedule --volumes --to "$PWD/store" --key-file key --cron '0 3 29 2 *'
+        "$0" backup schedule --to "$PWD/store" --key-file key --cron '0 3 29 2 *'
         restic init
         ln -s home/agents/*/volumes/*/db#* data
         for file in $(seq %d); do head -c 16777216 /dev/urandom >data/$file; done

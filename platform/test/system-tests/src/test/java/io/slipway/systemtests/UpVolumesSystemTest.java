@@ -102,7 +102,7 @@ class UpVolumesSystemTest {
     private void aBusyContainerIsPausedForItsBackup() {
         String before = laptop.in("db", STATE);
         shell("docker exec -d $(docker ps -qf label=db) sh -c 'while :; do echo >>/db/log; sleep 0.1; done'");
-        assertThat(shell("slipway backup schedule --volumes --to $HOME/store --key-file backup.key"))
+        assertThat(shell("slipway backup schedule --to $HOME/store --key-file backup.key"))
                 .contains("4 of 4 backed up");
         assertThat(laptop.get("/system/events")).containsPattern("paused_ms\\W+[1-9]");
         assertThat(shell("find store -user root; docker ps -qf status=paused")).isEmpty();

@@ -103,7 +103,11 @@ final class BackupRehearseCommand extends BackupVerb {
         for (Rehearsal.Volume one : all.volumes()) {
             table.row(
                     one.name(),
-                    one.outcome() == Rehearsal.Outcome.RESTORED ? "restored" : "would be lost",
+                    switch (one.outcome()) {
+                        case RESTORED -> "restored";
+                        case EXEMPT -> "excluded";
+                        case FAILED -> "would be lost";
+                    },
                     one.snapshot().map(it -> String.valueOf(it.number())).orElse("-"),
                     one.snapshot().map(it -> age(it.time())).orElse("-"),
                     one.snapshot().map(it -> Format.number(it.bytes())).orElse("-"),

@@ -34,7 +34,7 @@ public interface Rehearsal {
         RESTORED,
         @JsonProperty("failed")
         FAILED,
-        /** Its definition or its kind gives it no backups. */
+        /** Its definition says that it needs no backups. */
         @JsonProperty("exempt")
         EXEMPT
     }

@@ -52,10 +52,10 @@ public final class BackupOptions {
             description = "How often all backups are read back, such as 12h or 30d, or never. At first: 7d.")
     private @Nullable String readBack;
 
-    @Option(names = "--volumes", description = "Also back up all volumes, with restic on their nodes.")
+    @Option(names = "--volumes", description = "Back up volumes again after --no-volumes.")
     private boolean volumes;
 
-    @Option(names = "--no-volumes", description = "Stop the backups of volumes. Existing ones stay.")
+    @Option(names = "--no-volumes", description = "Take no backups of volumes. Existing ones stay.")
     private boolean noVolumes;
 
     @Mixin
@@ -66,9 +66,13 @@ public final class BackupOptions {
         return keyFile == null && !changeKey && !volumes && !noVolumes && fields().isEmpty();
     }
 
-    /** Whether they switch the backups of volumes on. */
-    public boolean addsVolumes() {
-        return volumes;
+    /**
+     * Whether they switch the backups of volumes on.
+     *
+     * @param first whether there is no schedule yet
+     */
+    public boolean addsVolumes(boolean first) {
+        return volumes || (first && !noVolumes);
     }
 
     /** Whether a key was named. */
@@ -92,8 +96,8 @@ public final class BackupOptions {
         Optional<SealingKey> key = Optional.ofNullable(keyFile).map(file -> key(file, present, terminal));
         key.ifPresent(it -> fields.put("key", Json.of(it.hex())));
         backups.schedule(Json.object(fields));
-        if (volumes || noVolumes) {
-            backups.coverVolumes(volumes).forEach(obstacle -> terminal.note("slipway: warning: " + obstacle + "."));
+        if (addsVolumes(present.isEmpty()) || noVolumes) {
+            backups.coverVolumes(!noVolumes).forEach(obstacle -> terminal.note("slipway: warning: " + obstacle + "."));
         }
         return key;
     }

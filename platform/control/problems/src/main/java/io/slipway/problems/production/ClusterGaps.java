@@ -40,7 +40,7 @@ record ClusterGaps(ClusterFacts facts, List<Gap> found) {
                 backups.location().isPresent(),
                 "no-backups",
                 "no backups are scheduled, so definitions, secrets and volumes are lost with their hosts",
-                schedule(facts) + bucket + " --key-file backup.key --volumes");
+                schedule(facts) + bucket + " --key-file backup.key");
         backups.location().ifPresent(location -> {
             unless(
                     !backups.local(),

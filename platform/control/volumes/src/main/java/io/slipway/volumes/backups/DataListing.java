@@ -37,6 +37,7 @@ public record DataListing(
      * @param readingBack whether a read-back that a user has asked for waits or runs
      * @param unread whether the last read-back has failed or found damage
      * @param ownBackups whether its package keeps backups itself
+     * @param excluded whether its definition says that it needs no backups
      */
     public record DataRow(
             String origin,
@@ -56,7 +57,8 @@ public record DataListing(
             Optional<Instant> readBack,
             boolean readingBack,
             boolean unread,
-            boolean ownBackups) {}
+            boolean ownBackups,
+            boolean excluded) {}
 
     /** @param shown decides by the app of a volume */
     static DataListing of(
@@ -117,6 +119,7 @@ public record DataListing(
                 reading.time(),
                 cluster.filter(one -> core.isReadBackRequested(history, one)).isPresent(),
                 !unread.isEmpty(),
-                !own.isEmpty());
+                !own.isEmpty(),
+                volume.filter(core::isExcluded).isPresent());
     }
 }

@@ -59,7 +59,15 @@ public record DataVolume(
         if (users.isEmpty()) {
             return wasOff ? "its last definition switched backups off" : "";
         }
-        return values("OFF").allMatch("true"::equals) ? "its definition switches backups off" : "";
+        if (isExcluded(wasOff)) {
+            return "its definition switches backups off";
+        }
+        return values("SINGLE").allMatch("true"::equals) ? "with several instances it gets no backups" : "";
+    }
+
+    /** Returns whether its owner has said that it needs no backups. */
+    boolean isExcluded(boolean wasOff) {
+        return users.isEmpty() ? wasOff : values("OFF").allMatch("true"::equals);
     }
 
     /** Returns where a package says that it keeps backups of its own. */

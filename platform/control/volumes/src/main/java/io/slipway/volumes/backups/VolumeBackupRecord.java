@@ -15,12 +15,16 @@ import javax.crypto.spec.SecretKeySpec;
 /** The records about backups of volumes in the log. A round is the number of the cluster's backup that it follows. */
 sealed interface VolumeBackupRecord {
     /**
-     * @param secret from which all passwords are derived; empty until backups are first switched on
+     * @param secret from which all passwords are derived; empty until backups are first switched on or off
      * @param series those under which volumes were backed up, newest first
      * @param round the last one that has begun
      */
     record Settings(boolean on, String secret, List<String> series, long round) implements VolumeBackupRecord {
         private static final int NAME_MAX = 80;
+
+        boolean isChosen() {
+            return !secret.isEmpty();
+        }
 
         /** Returns the settings at the end of this backup of the cluster. */
         Settings following(ClusterBackups cluster) {

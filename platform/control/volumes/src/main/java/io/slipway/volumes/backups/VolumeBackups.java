@@ -145,7 +145,7 @@ public final class VolumeBackups {
                 .orElseThrow(() -> new ApiError(
                         409,
                         "no backups are scheduled; begin with"
-                                + " 'slipway backup schedule --to LOCATION --key-file FILE --volumes'"));
+                                + " 'slipway backup schedule --to LOCATION --key-file FILE'"));
     }
 
     private List<Metrics.Sample> sample(long value) {
@@ -193,7 +193,7 @@ public final class VolumeBackups {
         String fresh = context.ids().hex(SECRET_BYTES);
         return shell.submit((it, now) -> {
                     Settings old = it.settings();
-                    if (old.on() == on) {
+                    if (old.on() == on && old.isChosen()) {
                         return write(List.of());
                     }
                     Settings changed =
@@ -310,7 +310,18 @@ public final class VolumeBackups {
                 : CompletableFuture.completedFuture(found));
     }
 
+    /** A schedule covers volumes until somebody switches that off. */
+    private void switchOnUnlessChosen() {
+        if (leading && !core.settings().isChosen()) {
+            cluster.get().filter(one -> !one.paused()).ifPresent(schedule -> {
+                Settings first = new Settings(true, context.ids().hex(SECRET_BYTES), List.of(), 0).following(schedule);
+                var _ = shell.submitNow((it, _) -> write(it.settings().isChosen() ? List.of() : List.of(first)));
+            });
+        }
+    }
+
     private void check() {
+        switchOnUnlessChosen();
         Optional<ClusterBackups> now = active();
         List<Running> obsolete = running.values().stream()
                 .filter(one ->

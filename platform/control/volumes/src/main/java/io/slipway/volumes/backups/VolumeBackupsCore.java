@@ -110,7 +110,15 @@ final class VolumeBackupsCore implements Core<VolumeBackupRecord> {
     }
 
     String exemption(DataVolume volume) {
-        return volume.exemption(history(volume.origin()).filter(History::isOff).isPresent());
+        return volume.exemption(wasOff(volume));
+    }
+
+    boolean isExcluded(DataVolume volume) {
+        return volume.isExcluded(wasOff(volume));
+    }
+
+    private boolean wasOff(DataVolume volume) {
+        return history(volume.origin()).filter(History::isOff).isPresent();
     }
 
     /** A round follows a good backup of the cluster, which then has the secret and the definitions for it. */

@@ -79,6 +79,11 @@ class VolumeBackupsTest implements DataNodes {
 
     @BeforeEach
     void start() {
+        startOn(disk);
+        assertThat(done(backups.set(true))).isEmpty();
+    }
+
+    private void startOn(MemoryDisk disk) {
         log = MemoryLog.single(disk);
         backups = new VolumeBackups(new ComponentContext(time.newLoop("backups"), Ids.secure(), new Metrics()), log);
         backups.workWith(this);
@@ -92,7 +97,6 @@ class VolumeBackupsTest implements DataNodes {
                 new ClusterBackups.ReadBacks(period, requested, Optional.empty()))));
         log.start();
         time.settle();
-        assertThat(done(backups.set(true))).isEmpty();
     }
 
     private <T> T done(CompletableFuture<T> result) {
@@ -129,6 +133,30 @@ class VolumeBackupsTest implements DataNodes {
 
     private DataListing listing() {
         return done(backups.list(any -> true));
+    }
+
+    @Test
+    void aScheduleCoversVolumesUnlessThatWasSwitchedOff() {
+        startOn(new MemoryDisk());
+        time.advance(Duration.ofSeconds(1));
+        assertThat(listing().volumesOn()).isTrue();
+
+        startOn(new MemoryDisk());
+        done(backups.set(false));
+        time.advance(Duration.ofSeconds(1));
+        assertThat(listing().volumesOn()).isFalse();
+    }
+
+    @Test
+    void onlyItsOwnerExcludesData() {
+        add("/a", 0, DataVolume.Kind.HOST_PATH, List.of(Map.of()));
+        add("/b", 0, DataVolume.Kind.PRESENT, List.of(Map.of("SLIPWAY_BACKUP_SINGLE", "true")));
+        add("/c", 0, DataVolume.Kind.HOST_PATH, List.of(Map.of("SLIPWAY_BACKUP_OFF", "true")));
+
+        assertThat(listing().volumes())
+                .allMatch(DataListing.DataRow::skipped)
+                .map(DataListing.DataRow::excluded)
+                .containsExactly(false, false, true);
     }
 
     @Test

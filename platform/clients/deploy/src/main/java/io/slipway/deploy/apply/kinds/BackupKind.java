@@ -88,7 +88,7 @@ final class BackupKind extends ObjectKind {
                         .with("s3Credentials", hidden.sent(sent, CREDENTIALS))
                         .with("s3Ca", hidden.sent(sent, "s3Ca")));
         hidden.remember(step);
-        if (after.get("volumes").flag(false) != step.before().get("volumes").flag(false)) {
+        if (step.changes("volumes")) {
             client.backups().coverVolumes(after.get("volumes").flag(false)).forEach(cluster::warn);
         }
     }
