@@ -92,7 +92,7 @@ public record FirstFolder(
                     + " below /var/backups, where masters may write");
         }
         try {
-            var unused = BackupLocation.of(backups, s3("s3Endpoint"), s3("s3Region"), s3(CREDENTIALS), s3("s3Ca"));
+            var _ = BackupLocation.of(backups, s3("s3Endpoint"), s3("s3Region"), s3(CREDENTIALS), s3("s3Ca"));
             return Optional.empty();
         } catch (BackupException e) {
             return Optional.of(String.valueOf(e.getMessage()));

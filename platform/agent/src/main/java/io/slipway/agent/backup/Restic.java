@@ -26,22 +26,6 @@ record Restic(ResticShell shell) {
             + "|invalid data returned|pack \\w+:? (does not exist|unexpected file size|contains \\d+ errors)"
             + "|not found in (index|repository)|no key found|is damaged: ");
 
-    /** With the paths and the action for find, the folders above them, and the command for the owner and mode. */
-    private static final String PASS = """
-        look() { find %1$s %2$s && for above in %3$s; do find "$above" -prune %2$s; done; }
-        look >"$scratch/before" 2>/dev/null || echo unreadable >>"$scratch/before"
-        set -- backup --json --host slipway --tag slipway --tag "root=$(%4$s .)" "$@"
-        restic "$@" .
-        code=$?
-        if [ $code = 1 ] && grep -q 'snapshot is empty' "$scratch/errors" &&
-            ! grep -q '"error"' "$scratch/errors"; then
-          echo | restic "$@" --tag empty --stdin
-          code=$?
-        fi
-        look >"$scratch/after" 2>/dev/null
-        exit $code
-        """;
-
     /** Prints those of the paths that are missing, or have a symbolic link in them. */
     private static final String MISSING = """
         for path; do
@@ -128,7 +112,7 @@ record Restic(ResticShell shell) {
     Pass pass(Selection files, Optional<String> parent) throws IOException {
         List<String> options = new ArrayList<>(files.resticOptions());
         options.add(parent.map(id -> "--parent=" + id).orElse("--force"));
-        String script = PASS.formatted(
+        String script = passScript(
                 ResticShell.quoted(files.findArguments()),
                 LINUX ? "-printf '%i %s %C@\\n'" : "-exec stat -f '%i %z %Fc' {} +",
                 ResticShell.quoted(files.parents()),
@@ -141,6 +125,24 @@ record Restic(ResticShell shell) {
                 summary.bytes(),
                 result.code() == 0 && shell.sawNoChange(),
                 result.code() == 0 ? "" : result.errors().lines().findFirst().orElse(""));
+    }
+
+    /** With the paths and the action for find, the folders above them, and the command for the owner and mode. */
+    private static String passScript(String paths, String action, String parents, String stat) {
+        return """
+        look() { find %1$s %2$s && for above in %3$s; do find "$above" -prune %2$s; done; }
+        look >"$scratch/before" 2>/dev/null || echo unreadable >>"$scratch/before"
+        set -- backup --json --host slipway --tag slipway --tag "root=$(%4$s .)" "$@"
+        restic "$@" .
+        code=$?
+        if [ $code = 1 ] && grep -q 'snapshot is empty' "$scratch/errors" &&
+            ! grep -q '"error"' "$scratch/errors"; then
+          echo | restic "$@" --tag empty --stdin
+          code=$?
+        fi
+        look >"$scratch/after" 2>/dev/null
+        exit $code
+        """.formatted(paths, action, parents, stat);
     }
 
     /** Makes a pass a backup. */

@@ -9,7 +9,14 @@ import java.util.Map;
 
 /** The time of {@code slipway backup run} for a volume with new data, beside restic alone. Both repositories exist. */
 public final class VolumeBackup {
-    private static final String PREPARE = """
+    private VolumeBackup() {}
+
+    /** Arguments: {@code [--json] [MEBIBYTES]}. */
+    public static void main(String[] arguments) throws Exception {
+        Arguments given = Arguments.of(arguments, 2048);
+        Path folder = Files.createTempDirectory("slipway-benchmark");
+        try (UpProcess up = UpProcess.start(folder.resolve("home"))) {
+            seconds(folder, up, """
         echo 'id: db
         cmd: exec sleep 86400
         container: {type: MESOS, volumes: [{containerPath: data, mode: RW, persistent: {size: 100}}]}' >db.yaml
@@ -19,16 +26,7 @@ public final class VolumeBackup {
         ln -s home/agents/*/volumes/*/db#* data
         for file in $(seq %d); do head -c 16777216 /dev/urandom >data/$file; done
         sync
-        """;
-
-    private VolumeBackup() {}
-
-    /** Arguments: {@code [--json] [MEBIBYTES]}. */
-    public static void main(String[] arguments) throws Exception {
-        Arguments given = Arguments.of(arguments, 2048);
-        Path folder = Files.createTempDirectory("slipway-benchmark");
-        try (UpProcess up = UpProcess.start(folder.resolve("home"))) {
-            seconds(folder, up, PREPARE.formatted(Math.max(1, given.number(0) / 16)));
+        """.formatted(Math.max(1, given.number(0) / 16)));
             double alone = seconds(folder, up, "cd data; restic backup --quiet .");
             FileTree.delete(folder.resolve("alone"));
             double ours = seconds(folder, up, "\"$0\" backup run");
