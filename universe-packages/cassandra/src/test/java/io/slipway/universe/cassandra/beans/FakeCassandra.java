@@ -26,6 +26,10 @@ public final class FakeCassandra {
     /** The "non-system" keyspaces. */
     public volatile List<String> keyspaces = List.of("shop", "system_auth");
 
+    /** The ids of the members. */
+    public volatile Map<String, String> members = Map.of("10.0.0.1:7000", "a", "10.0.0.2:7000", "b");
+    /** The replicas of each keyspace. */
+    public volatile int replicas = 2;
     /** Members that do not answer. */
     public volatile List<String> unreachable = List.of();
 
@@ -103,6 +107,10 @@ public final class FakeCassandra {
 
         String getReleaseVersion();
 
+        Map<String, String> getEndpointWithPortToHostId();
+
+        String getKeyspaceReplicationInfo(String keyspace);
+
         List<String> getUnreachableNodesWithPort();
 
         List<String> getJoiningNodesWithPort();
@@ -165,6 +173,16 @@ public final class FakeCassandra {
         @Override
         public String getOperationMode() {
             return mode;
+        }
+
+        @Override
+        public Map<String, String> getEndpointWithPortToHostId() {
+            return members;
+        }
+
+        @Override
+        public String getKeyspaceReplicationInfo(String keyspace) {
+            return "NetworkTopologyStrategy {datacenter1=" + replicas + "}";
         }
 
         @Override
