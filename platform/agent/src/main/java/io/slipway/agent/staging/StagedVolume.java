@@ -2,13 +2,13 @@ package io.slipway.agent.staging;
 
 import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.sandbox.SandboxCollector;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -94,7 +94,7 @@ public final class StagedVolume implements AutoCloseable {
         new DumpMark(volume).prepare(dump, aside);
         files.move(volume.resolveSibling(""), content, beside(volume, "next"));
         try {
-            rename(volume, aside);
+            WholeFile.rename(volume, aside);
         } finally {
             finish(files, volume);
         }
@@ -107,7 +107,7 @@ public final class StagedVolume implements AutoCloseable {
             files.delete(next);
         } else if (Files.exists(next)) {
             new DumpMark(volume).commit();
-            rename(next, volume);
+            WholeFile.rename(next, volume);
         }
         Path seed = beside(volume, "seed");
         if (Files.exists(seed)) {
@@ -122,11 +122,6 @@ public final class StagedVolume implements AutoCloseable {
                     volume.toString(),
                     parent.toString());
         }
-    }
-
-    /** An ordinary move asks for the right to write to the folder, which may belong to the user of a container. */
-    private static void rename(Path folder, Path sibling) throws IOException {
-        Files.move(folder, sibling, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** A volume that was given to a user stays that user's: another container of its pod may run already. */

@@ -148,7 +148,11 @@ public final class WholeFile {
         return part;
     }
 
-    private static void rename(Path from, Path to) throws IOException {
+    /**
+     * Renames a file or a folder, and waits for the disk. Unlike {@link Files#move}, it needs no right to write to a
+     * renamed folder that keeps its parent.
+     */
+    public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         Path folder = to.resolveSibling(".");
         try {
