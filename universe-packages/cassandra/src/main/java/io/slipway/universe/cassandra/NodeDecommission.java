@@ -35,7 +35,7 @@ record NodeDecommission(CassandraMBeans cassandra, Peers peers, Path data) imple
                     return Optional.of(String.join("; ", obstacles));
                 }
                 if (!others.isEmpty()
-                        && new KeyspaceReplicas(cassandra.storage(), RepairMark.in(data)).fillAllNodes()) {
+                        && new KeyspaceReplicas(cassandra.storage(), RepairMark.in(data)).anyIsOnEveryNode()) {
                     new Maintenance(
                                     cassandra.storage(),
                                     new Tables(cassandra.storage().beans()),

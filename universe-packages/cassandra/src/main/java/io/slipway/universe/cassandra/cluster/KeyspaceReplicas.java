@@ -54,7 +54,7 @@ public record KeyspaceReplicas(StorageService storage, RepairMark mark) {
     }
 
     /** Whether a keyspace has as many replicas as there are nodes, so that a leaving node sends its rows to nobody. */
-    public boolean fillAllNodes() {
+    public boolean anyIsOnEveryNode() {
         int nodes = storage.members().size();
         return replicas().stream().anyMatch(one -> one.count() >= nodes);
     }
