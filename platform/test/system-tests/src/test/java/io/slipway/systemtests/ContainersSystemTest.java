@@ -177,17 +177,26 @@ class ContainersSystemTest extends ContainerApps {
         engine.docker("rm", "of-another");
         assertThat(noted).hasContent("slipway.agent=" + label);
 
+        List<String> early = awaitOutput("stays", "line 2").lines().toList();
+        assertThat(early)
+                .isEqualTo(IntStream.rangeClosed(1, early.size())
+                        .mapToObj(i -> "line " + i)
+                        .toList());
+
         engine.stopDaemon();
         agent.kill();
         agent.start();
         engine.startDaemon();
-        long before =
-                engine.docker("logs", engine.docker("ps", "-q").strip()).lines().count();
+        String running = engine.docker("ps", "-q").strip();
+        long before = engine.docker("logs", running).lines().count();
         List<String> lines =
                 awaitOutput("stays", "line " + (before + 5) + "\n").lines().toList();
+        // Docker can lose the line that it is reading when it restarts, so its own log says what the agent must have.
         assertThat(lines)
-                .isEqualTo(IntStream.rangeClosed(1, lines.size())
-                        .mapToObj(i -> "line " + i)
+                .startsWith(early.toArray(String[]::new))
+                .isEqualTo(engine.docker("logs", running)
+                        .lines()
+                        .limit(lines.size())
                         .toList());
         assertThat(slipway.running("stays")).extracting(one -> one.path("id")).containsExactly(task.path("id"));
     }
