@@ -85,6 +85,14 @@ public interface Container {
         return Optional.empty();
     }
 
+    /**
+     * Completes before {@link #exited} with the volumes of the engine that were created for the {@code VOLUME}s of its
+     * image, by their paths. It never completes if the engine does not tell.
+     */
+    default CompletableFuture<Map<String, String>> imageVolumes() {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
     /** The values of its {@link ContainerSpec#secrets}, as far as they could be read back from it. */
     default Map<String, String> secrets() {
         return Map.of();

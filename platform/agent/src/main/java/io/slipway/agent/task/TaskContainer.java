@@ -47,6 +47,7 @@ final class TaskContainer {
     private final TaskServices services;
     private final TaskThreads threads;
     private final TaskSecrets secrets;
+    private final TaskImageVolumes imageVolumes;
     private final Listener listener;
     private final List<Integer> javaToFetch;
     private volatile @Nullable Jdk jdk;
@@ -65,6 +66,9 @@ final class TaskContainer {
 
         /** The container has a problem that does not end the task. */
         void warned(String message);
+
+        /** A recovered container has volumes for its image that no report has named yet. */
+        void foundVolumes();
     }
 
     TaskContainer(
@@ -73,7 +77,9 @@ final class TaskContainer {
             TaskServices services,
             TaskThreads threads,
             TaskSecrets secrets,
+            TaskImageVolumes imageVolumes,
             Listener listener) {
+        this.imageVolumes = imageVolumes;
         this.record = record;
         this.agentId = agentId;
         this.services = services;
@@ -209,6 +215,7 @@ final class TaskContainer {
                                     "agent.launch",
                                     Duration.ofNanos(services.loop().clock().nanoTime() - from));
                     LOG.info("task {} runs as process {}", record.task().taskId(), started.pid());
+                    imageVolumes.add(started.imageVolumes().getNow(Map.of())); // for the first report
                     resume(started);
                     listener.launched();
                 }));
@@ -238,6 +245,12 @@ final class TaskContainer {
                         namespace(),
                         found.direct(0).map(InetSocketAddress::getHostString).orElse(""),
                         found.pid());
+        found.imageVolumes()
+                .thenAccept(volumes -> threads.onLoop(() -> {
+                    if (imageVolumes.add(volumes)) {
+                        listener.foundVolumes();
+                    }
+                }));
         found.exited()
                 .thenAccept(exit -> threads.onLoop(() -> {
                     if (exit.outOfMemory() != null) {
@@ -286,7 +299,7 @@ final class TaskContainer {
                 ? null
                 : new ImageSpec(
                         info.image(),
-                        services.groupFolders().mounted(record, named.mounted(info)),
+                        services.groupFolders().mounted(record, imageVolumes.mounted(named.mounted(info))),
                         command.entrypoint(),
                         task.taskId(),
                         group,

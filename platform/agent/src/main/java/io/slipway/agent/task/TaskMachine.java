@@ -5,7 +5,6 @@ import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus.Reason;
-import io.slipway.runtime.codes.FixedWording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,9 +59,6 @@ final class TaskMachine {
     private TaskAction.@Nullable ReportRestart restart;
     private @Nullable Instant lastProgress;
     private String warning = "";
-    /** The masters keep only the last message of a task, so each report of a running one repeats this. */
-    private String unkept = "";
-
     private String hold = "";
     private boolean loading;
     private @Nullable String eviction;
@@ -375,7 +371,6 @@ final class TaskMachine {
 
     /** Its container has a problem that does not end the task. Each is reported once. */
     List<TaskAction> warned(String message) {
-        unkept = FixedWording.unkeptVolume(message).orElse(unkept);
         if (phase != Phase.RUNNING || message.equals(warning)) {
             return List.of();
         }
@@ -453,10 +448,7 @@ final class TaskMachine {
     }
 
     private TaskAction.Report report(TaskState state, @Nullable Reason reason, String message, boolean acknowledged) {
-        String whole = state != TaskState.TASK_RUNNING || message.endsWith(unkept)
-                ? message
-                : message.isEmpty() ? unkept : message + "; " + unkept;
-        return withEviction(new TaskAction.Report(state, reason, whole, null, health, acknowledged));
+        return withEviction(new TaskAction.Report(state, reason, message, null, health, acknowledged));
     }
 
     private TaskAction.Report withEviction(TaskAction.Report report) {

@@ -345,7 +345,7 @@ public final class TaskRegistry {
     /** Returns the tasks that {@link #usesVolume} finds. */
     public Stream<TaskRun> usersOf(String id) {
         return all().stream()
-                .filter(run -> run.active() && hasVolume(run.record().task(), id));
+                .filter(run -> run.active() && (hasVolume(run.record().task(), id) || run.hasImageVolume(id)));
     }
 
     private static boolean hasVolume(TaskInfo task, String id) {

@@ -13,6 +13,7 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.ImageVolume;
 import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskOptions;
 import io.slipway.mesosapi.TaskState;
@@ -37,12 +38,20 @@ final class TaskReports {
     private final AgentId agentId;
     private final TaskServices services;
     private final Reports reports;
+    private final TaskImageVolumes imageVolumes;
     private boolean silent;
     private int restarts;
     private CheckResults results;
 
     /** @param before the reports when the agent was last restarted */
-    TaskReports(TaskRecord record, AgentId agentId, ReportRecord before, TaskServices services, Reports.Outlet outlet) {
+    TaskReports(
+            TaskRecord record,
+            AgentId agentId,
+            ReportRecord before,
+            TaskServices services,
+            Reports.Outlet outlet,
+            TaskImageVolumes imageVolumes) {
+        this.imageVolumes = imageVolumes;
         this.record = record;
         this.agentId = agentId;
         this.services = services;
@@ -93,7 +102,7 @@ final class TaskReports {
                 report.exitCode(),
                 record.containerId(),
                 results,
-                new TaskStatus.Attached(executor(), Bytes.NONE, withAddress(labels, record.containerId(), launched)));
+                new TaskStatus.Attached(executor(), Bytes.NONE, withOwnLabels(labels, record.containerId(), launched)));
         if (report.state().terminal()) {
             recordEnd(status);
         }
@@ -127,7 +136,7 @@ final class TaskReports {
                 new TaskStatus.Attached(
                         executor(),
                         given.attached().data(),
-                        withAddress(given.attached().labels(), container, null)));
+                        withOwnLabels(given.attached().labels(), container, null)));
         if (status.state().terminal()) {
             recordEnd(status);
         }
@@ -143,11 +152,13 @@ final class TaskReports {
         return executor == null ? null : executor.id();
     }
 
-    /** An executor must not choose the address, or it could send the clients of its names anywhere. */
-    private Map<String, String> withAddress(
+    /** An executor must not choose the address or the volumes, or it could get the clients or the data of others. */
+    private Map<String, String> withOwnLabels(
             Map<String, String> labels, ContainerId container, @Nullable Container launched) {
         Map<String, String> all = new HashMap<>(labels);
         all.remove(TaskNetworks.ADDRESS_LABEL);
+        all.keySet().removeIf(ImageVolume::isLabel);
+        imageVolumes.all().stream().map(ImageVolume::label).forEach(label -> all.put(label.getKey(), label.getValue()));
         services.networks()
                 .lease(container)
                 .map(TaskNetworks.Lease::address)

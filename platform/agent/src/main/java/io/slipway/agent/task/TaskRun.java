@@ -48,6 +48,7 @@ public final class TaskRun {
     private final TaskSecrets secrets;
     private final TaskFetch fetch;
     private final TaskContainer container;
+    private final TaskImageVolumes imageVolumes;
     private final TaskDump dump;
     private final Events events;
     private final Restarter restarter;
@@ -94,10 +95,12 @@ public final class TaskRun {
         this.restarter = new Restarter(services.loop(), contact, services.ids().random());
         this.restartable = RestartRule.allows(record.framework(), record.task());
         this.threads = new TaskThreads(services.loop(), services.blocking());
-        this.reports = new TaskReports(record, agentId, before, services, outlet);
+        this.imageVolumes = new TaskImageVolumes(record, services, before.latest());
+        this.reports = new TaskReports(record, agentId, before, services, outlet, imageVolumes);
         this.secrets = new TaskSecrets(record, services, threads, master);
         this.fetch = new TaskFetch(record, services, threads);
-        this.container = new TaskContainer(record, agentId, services, threads, secrets, new ContainerEvents());
+        this.container =
+                new TaskContainer(record, agentId, services, threads, secrets, imageVolumes, new ContainerEvents());
         this.machine = new TaskMachine(
                 !record.task().ownSecretPaths().isEmpty(),
                 !record.task().command().uris().isEmpty()
@@ -245,6 +248,11 @@ public final class TaskRun {
     public void stopForDisk(String message, Duration maxGrace) {
         restarter.release();
         perform(machine.exceededDisk(message, Collections.min(List.of(grace(null), maxGrace))));
+    }
+
+    /** Whether the volume with this id was created for its image. */
+    boolean hasImageVolume(String id) {
+        return imageVolumes.all().stream().anyMatch(volume -> volume.id().equals(id));
     }
 
     /** Whether it is being stopped because of its disk. */
@@ -545,6 +553,11 @@ public final class TaskRun {
         @Override
         public void warned(String message) {
             perform(machine.warned(message));
+        }
+
+        @Override
+        public void foundVolumes() {
+            perform(machine.checked(""));
         }
     }
 }

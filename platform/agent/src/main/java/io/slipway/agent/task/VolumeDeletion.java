@@ -33,7 +33,7 @@ public final class VolumeDeletion {
 
     private void deleteUnused() {
         waiting.forEach((frameworkId, ids) -> {
-            Set<String> used = used(frameworkId);
+            Set<String> used = used(frameworkId, ids);
             for (String id : List.copyOf(ids)) {
                 if (!used.contains(id)) {
                     ids.remove(id);
@@ -44,14 +44,15 @@ public final class VolumeDeletion {
         waiting.values().removeIf(Set::isEmpty);
     }
 
-    private Set<String> used(FrameworkId frameworkId) {
+    private Set<String> used(FrameworkId frameworkId, Set<String> among) {
         Set<String> used = new HashSet<>();
-        tasks.all().stream()
-                .filter(run -> run.active() && run.record().frameworkId().equals(frameworkId))
-                .forEach(run -> run.record().task().volumes().forEach(volume -> used.add(volume.persistenceId())));
-        tasks.all().stream()
-                .filter(TaskRun::active)
-                .forEach(run -> run.record().task().namedVolumes().forEach(volume -> used.add(volume.id())));
+        for (TaskRun run : tasks.all().stream().filter(TaskRun::active).toList()) {
+            if (run.record().frameworkId().equals(frameworkId)) {
+                run.record().task().volumes().forEach(volume -> used.add(volume.persistenceId()));
+            }
+            run.record().task().namedVolumes().forEach(volume -> used.add(volume.id()));
+            among.stream().filter(run::hasImageVolume).forEach(used::add);
+        }
         return used;
     }
 

@@ -2,6 +2,8 @@ package io.slipway.agent.volume;
 
 import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.staging.StagedVolume;
+import io.slipway.agent.staging.Tar;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
@@ -67,6 +69,31 @@ record EngineBacked(Volumes volumes, String framework) {
             volumes.ledger().add(id);
         }
         return found;
+    }
+
+    /**
+     * Moves the data of a volume from the engine into its folder, if it is there. A definition has then declared the
+     * {@code VOLUME} of an image as a persistent volume. After a crash, a folder that exists is complete.
+     */
+    void moveToFolder(AgentId agent, Volumes.Place place) throws IOException {
+        Optional<VolumeCalls.EngineVolume> source =
+                Files.exists(file(place.id())) ? find(place.id()) : Optional.empty();
+        if (source.isEmpty()) {
+            return;
+        }
+        Path folder = volumes.folder(place);
+        StagedVolume.finish(volumes.files(), folder);
+        if (!Files.isDirectory(folder) || StagedVolume.isEmpty(folder)) {
+            try (StagedVolume staged = new StagedVolume(volumes.files(), folder)) {
+                volumes.engine().export(source.get().name(), tar -> staged.unpack(tar, true, true));
+                Path empty = staged.content().resolveSibling("empty");
+                synchronized (StagedVolume.CREATING) {
+                    volumes.replace(agent, place, staged, empty);
+                }
+                Tar.flush(folder.resolveSibling(""));
+            }
+        }
+        delete(place.id());
     }
 
     /** Returns false if the id is not tied to one. */

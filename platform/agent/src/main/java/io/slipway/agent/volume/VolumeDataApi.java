@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -239,9 +240,9 @@ public final class VolumeDataApi {
         if (!read.live()) {
             requireUnused(read.id());
         }
-        String engine = new EngineBacked(volumes, read.framework()).all().get(read.id());
-        if (engine != null) {
-            return export(engine);
+        Optional<VolumeCalls.EngineVolume> engine = new EngineBacked(volumes, read.framework()).find(read.id());
+        if (engine.isPresent()) {
+            return export(engine.get().name());
         }
         return start("read volume " + read.id(), session -> {
             try (OutputStream archive = new FastGzip(new BufferedOutputStream(session.output(), BUFFER_BYTES))) {
@@ -254,7 +255,7 @@ public final class VolumeDataApi {
     private VolumeCalls.Session export(String name) throws IOException {
         return start("read the engine's volume " + name, session -> {
             try (OutputStream archive = new FastGzip(new BufferedOutputStream(session.output(), BUFFER_BYTES))) {
-                volumes.engine().export(name, archive);
+                volumes.engine().export(name, tar -> tar.transferTo(archive));
             }
             return volumes.engine()
                             .find(name)

@@ -9,6 +9,7 @@ import io.slipway.agent.staging.SharedFolder;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.ImageVolume;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
@@ -159,6 +160,7 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
      */
     Path provide(AgentId agent, Place place) throws IOException {
         checkDisk(place);
+        new EngineBacked(this, place.owner.value()).moveToFolder(agent, place);
         synchronized (StagedVolume.CREATING) { // the tasks of a group start at the same time
             StagedVolume.finish(files, folder(place));
             if (!Files.isDirectory(folder(place))) {
@@ -176,6 +178,12 @@ public record Volumes(Path work, List<String> disks, ForeignFiles files) {
         make(agent, root(place), folder(place));
         staged.replace(aside);
         ledger().add(place.id);
+    }
+
+    /** Lets the id of a volume that was created for an image reach its data. */
+    public void tie(FrameworkId owner, ImageVolume volume) throws IOException {
+        new EngineBacked(this, owner.value()).tie(volume.id(), volume.engine());
+        ledger().add(volume.id());
     }
 
     VolumeLedger ledger() {

@@ -249,15 +249,4 @@ class TaskMachineTest {
                     .isEqualTo(ofMachine);
         }
     }
-
-    @Test
-    void laterReportsRepeatThatAVolumeOfTheImageIsNotKept() {
-        toRunning();
-        assertThat(last(machine.warned("no names; what it writes to the VOLUME /db is deleted"))
-                        .message())
-                .isEqualTo("no names; what it writes to the VOLUME /db is deleted");
-        assertThat(last(machine.health(SICK)).message())
-                .endsWith("refused; what it writes to the VOLUME /db is deleted");
-        assertThat(last(machine.exited(ContainerExit.of(1))).message()).doesNotContain("VOLUME");
-    }
 }

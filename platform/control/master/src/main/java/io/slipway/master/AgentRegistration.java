@@ -61,6 +61,7 @@ final class AgentRegistration {
         }
         agent.messageReceived(moment.nanos());
         if (message instanceof FromAgent.Update update) {
+            offering.reservations().watch(agent.id(), update.status());
             taskFlow.update(agent, update);
         } else if (message instanceof FromAgent.Conditions conditions) {
             LOG.info(

@@ -12,6 +12,8 @@ import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Headroom;
+import io.slipway.mesosapi.ImageVolume;
+import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resource;
@@ -48,7 +50,7 @@ final class Reservations {
 
     private final Map<OperationKey, Event.OperationUpdate> results = new LinkedHashMap<>();
 
-    /** Agents that registered with tasks that have volumes. Those of early versions have no claims. */
+    /** Agents whose tasks have volumes without claims: those of images, and those of early versions. */
     private final Set<AgentId> withVolumes = new HashSet<>();
 
     private record OperationKey(FrameworkId framework, String id) {}
@@ -257,11 +259,20 @@ final class Reservations {
         return resources.filter(resource -> resource.traits().isDynamic());
     }
 
+    /** Includes the agent in the {@link #headroom} if a task there has got a volume for its image. */
+    void watch(AgentId agent, TaskStatus status) {
+        if (!ImageVolume.in(status.attached().labels()).isEmpty()) {
+            withVolumes.add(agent);
+        }
+    }
+
     /** Adds what running tasks have and the log does not, as after a restore from an earlier backup. */
     void adopt(AgentId agent, List<FromAgent.RunningTask> tasks) {
         Resources used = Resources.EMPTY;
         for (FromAgent.RunningTask running : tasks) {
-            if (!running.task().volumes().isEmpty()) {
+            watch(agent, running.latest());
+            if (!running.task().volumes().isEmpty()
+                    || !running.task().namedVolumes().isEmpty()) {
                 withVolumes.add(agent);
             }
             used = running.latest().state().terminal()

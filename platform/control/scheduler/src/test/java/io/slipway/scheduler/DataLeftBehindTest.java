@@ -72,14 +72,16 @@ class DataLeftBehindTest {
     }
 
     @Test
-    void aVolumeThatIsReplacedInTwoStepsIsNamedInBoth() {
+    void aVolumeIsOnlyDroppedForScratchSpace() {
         String first = definition("app", "named", "db");
         releases.live(first);
 
-        assertThat(releases.live("{'id':'/shop/db','cmd':'db'}").deployment().remarks())
-                .singleElement()
-                .asString()
-                .contains("no longer has a volume at data", "/shop/db is kept");
+        assertThatThrownBy(() -> releases.dryRun("{'id':'/shop/db','cmd':'db'}"))
+                .hasMessageContainingAll("without its data at data, which is in /shop/db", "'scratch: [data]'");
+        assertThatThrownBy(() -> cluster.put("/shop/db", "{'container':null}"))
+                .as("by Marathon's route")
+                .hasMessageContaining("without its data at data");
+        releases.live("{'id':'/shop/db','cmd':'db','labels':{'SLIPWAY_SCRATCH':'data'}}");
         assertThat(releases.live(first.replace("'name':'db'", "'name':'rows'"))
                         .deployment()
                         .remarks())
@@ -89,24 +91,30 @@ class DataLeftBehindTest {
     }
 
     @Test
-    void dataThatWasLeftEarlierIsNamed() {
+    void dataThatWasLeftEarlierIsRefusedUntilItHasAName() {
         releases.live(definition("app", "persistent", "db"));
         cluster.await(cluster.api().deleteApp(TestCluster.id("/shop/db"), false, TestCluster.PLAIN));
         cluster.untilDone();
+        String orders = definition("app", "persistent", "orders");
 
-        assertThat(releases.live(definition("app", "persistent", "orders"))
-                        .deployment()
-                        .remarks())
+        assertThatThrownBy(() -> releases.dryRun("{'id':'/shop/db','cmd':'db'}"))
+                .hasMessageContaining("without its data at data");
+        assertThatThrownBy(() -> releases.dryRun(orders))
+                .hasMessageContainingAll(
+                        "the volume data of /shop/db still exists", "slipway volume name /shop/db NAME");
+        String id = cluster.scheduler().snapshot().volumes().get(0).persistenceId();
+        cluster.await(cluster.scheduler().volumes(all -> all.naming().rename(id, "/shop/old")));
+        assertThat(releases.live(orders).deployment().remarks())
                 .singleElement()
                 .asString()
-                .contains("the volume data of /shop/db still exists");
+                .contains("/shop/old still exists");
     }
 
     @ParameterizedTest
     @CsvSource({
         "upload,data,true,would have an empty volume",
         "upload,files,false,would start with an empty volume",
-        "upload,files,true,",
+        "upload,files,true,the label SLIPWAY_SCRATCH=data",
         "uploads,files,false,"
     })
     void aJobIsCheckedLikeAnApp(String name, String path, boolean hasOtherUser, String refusal) {

@@ -7,6 +7,7 @@ import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.ImageVolume;
 import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
@@ -15,6 +16,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.instance.VolumeNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +46,9 @@ final class FakeTasks {
     /** The digest that all tags have in the registry; null if agents report none. */
     @Nullable
     String digest;
+
+    /** False for agents that delete the volumes of images with their tasks. */
+    boolean reportsVolumes = true;
 
     private final EventLoop loop;
     private final Clock clock;
@@ -80,6 +85,10 @@ final class FakeTasks {
 
         @Nullable
         Boolean healthy;
+
+        /** What its agent has created for the {@code VOLUME} of its image. */
+        @Nullable
+        ImageVolume created;
 
         int failures = 1;
 
@@ -122,6 +131,9 @@ final class FakeTasks {
         if (digest != null && image != null) {
             task.image = image.contains("@") ? image : image + "@" + digest;
         }
+        if (image != null && image.startsWith("store:") && reportsVolumes) {
+            createVolume(task);
+        }
         if (tasks.put(info.taskId(), task) != null) {
             violations.add("task " + info.taskId() + " launched twice");
         }
@@ -138,6 +150,31 @@ final class FakeTasks {
                         Duration.ofMillis(100), () -> move(task, TaskState.TASK_STARTING, "fetching, 12 of 40 MiB"));
             case SILENT -> {}
         }
+    }
+
+    /** The image {@code store} has the {@code VOLUME} {@code /data}. */
+    private void createVolume(FakeTask task) {
+        TaskInfo info = task.info;
+        if (ImageVolume.isKept("/data", label -> info.labels().getOrDefault(label, ""))
+                && info.container().mounts().stream()
+                        .noneMatch(mount -> mount.containerPath().equals("/data"))) {
+            String path = ImageVolume.MARK + (info.group() == null ? "" : info.name() + ":") + "/data";
+            String id = VolumeNames.id(
+                    InstanceId.ofTask(info.taskId()).orElseThrow().instance().app(),
+                    path,
+                    Integer.parseInt(task.index()),
+                    "%08x".formatted(++numbers));
+            task.created = new ImageVolume("/data", id, "engine" + numbers);
+        }
+    }
+
+    /** Lets the agents be upgraded, so that they find the volumes of running tasks. */
+    void findVolumes() {
+        reportsVolumes = true;
+        tasks.values().stream().filter(FakeTask::live).forEach(task -> {
+            createVolume(task);
+            move(task, task.state, "");
+        });
     }
 
     private void checkNoTwin(TaskInfo info) {
@@ -222,6 +259,13 @@ final class FakeTasks {
     }
 
     private TaskStatus status(FakeTask task) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        if (task.image != null) {
+            labels.put(ContainerInfo.IMAGE_LABEL, task.image);
+        }
+        if (task.created != null) {
+            labels.putAll(Map.ofEntries(task.created.label()));
+        }
         HealthReport report = task.healthy == null
                 ? null
                 : new HealthReport(task.healthy, task.healthy ? 0 : task.failures, task.firstSuccess, null, null, null);
@@ -242,9 +286,7 @@ final class FakeTasks {
                         ? CheckResults.NONE
                         : new CheckResults(
                                 null, new CheckResults.Readiness(task.ready, task.ready ? "" : "answered 503", null)),
-                task.image == null
-                        ? TaskStatus.Attached.NONE
-                        : new TaskStatus.Attached(null, Bytes.NONE, Map.of(ContainerInfo.IMAGE_LABEL, task.image)));
+                new TaskStatus.Attached(null, Bytes.NONE, labels));
     }
 
     void makeReady(FakeTask task) {

@@ -303,7 +303,7 @@ record VolumeCatalog(
             return "an instance stays on this node for " + known.location().containerPath();
         }
         if (known.wanted()) {
-            return "";
+            return known.location().isOfImage() && known.sizeMb() == null ? "for a VOLUME of its image" : "";
         }
         if (known.location().index() == VolumeLocation.NO_INSTANCE) {
             return known.users().isEmpty() ? "no app, pod or job mounts it" : "none of its users runs now";
@@ -311,7 +311,9 @@ record VolumeCatalog(
         if (known.app() == null) {
             return "its app was removed; one with the same id gets it again";
         }
-        return known.sizeMb() == null ? "its app has no volume at this path any more" : "its app was scaled down";
+        return known.sizeMb() == null && known.users().isEmpty()
+                ? "its app has no volume at this path any more"
+                : "its app was scaled down";
     }
 
     private static Row orphan(VolumeCalls.Stored stored, Fleet.Member agent) {

@@ -45,19 +45,6 @@ class DataWarningsTest {
     }
 
     @Test
-    void aVolumeOfTheImageIsNamedByTheReleaseAndTheStatus() throws IOException {
-        assertThat(deploy(0, "{id: /unkept, cmd: run, instances: 2}", ""))
-                .containsOnlyOnce("warning: /unkept: what it writes to the VOLUME /db");
-        assertThat(run(0, "app status /unkept")).contains("what it writes to the VOLUME /db");
-        assertThat(deploy(
-                        0,
-                        "{id: /unkept-pod, containers: [{name: c, exec: {command: {shell: run}}, resources: {cpus: 1, mem: 32}}]}",
-                        ""))
-                .contains("warning: /unkept-pod: what it writes to the VOLUME /db");
-        assertThat(deploy(0, "{id: /kept, cmd: run}", "")).doesNotContain("VOLUME");
-    }
-
-    @Test
     void aRollbackNamesTheSecretsThatHaveChanged() throws IOException {
         run(0, "secret create keyed/key --generate");
         for (String command : new String[] {"one", "two"}) {

@@ -14,7 +14,6 @@ import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.node.process.Distribution;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
-import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An agent that starts nothing. It keeps what the master sends it, and reports that as running. With "unkept" in its id, a task has an image with a VOLUME. */
+/** An agent that starts nothing. It keeps what the master sends it, and reports that as running. */
 final class RecordingAgent implements AgentGateway.Listener {
     final List<TaskInfo> launched = new CopyOnWriteArrayList<>();
     final Set<TaskId> killed = ConcurrentHashMap.newKeySet();
@@ -50,10 +49,7 @@ final class RecordingAgent implements AgentGateway.Listener {
     @Override
     public void onMessage(ToAgent message) {
         if (message instanceof ToAgent.Run run) {
-            String words = run.task().taskId().value().contains("unkept")
-                    ? FixedWording.UNKEPT_VOLUME.with("/db is deleted")
-                    : "";
-            report(Objects.requireNonNull(run.framework().id()), run.task().taskId(), TaskState.TASK_RUNNING, words);
+            report(Objects.requireNonNull(run.framework().id()), run.task().taskId(), TaskState.TASK_RUNNING, "");
             launched.add(run.task());
         } else if (message instanceof ToAgent.Kill kill) {
             killed.add(kill.taskId());

@@ -25,6 +25,11 @@ final class ContainerCluster implements AutoCloseable {
     final Slipway slipway;
 
     ContainerCluster(Path folder) throws IOException {
+        this(folder, Slipway.LAUNCHER);
+    }
+
+    /** @param program the command of the release that master and agent start with */
+    ContainerCluster(Path folder, Path program) throws IOException {
         network = new HostNetwork(Files.createDirectory(folder.resolve("hosts")));
         Host host = network.host("node");
         host.run("ip", "route", "add", "11.0.0.0/8", "dev", "eth0"); // for virtual IPs; it has no default route
@@ -58,8 +63,8 @@ final class ContainerCluster implements AutoCloseable {
         settings.put("pull-stall", PULL_STALL.toSeconds() + "s");
         settings.put("container-dns", network.address("node"));
         agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
-        master.start();
-        agent.start();
+        master.from(program).start();
+        agent.from(program).start();
     }
 
     @Override

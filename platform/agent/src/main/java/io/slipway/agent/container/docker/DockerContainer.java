@@ -66,6 +66,7 @@ final class DockerContainer implements Container {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final CompletableFuture<String> warning = new CompletableFuture<>();
+    private final CompletableFuture<Map<String, String>> imageVolumes = new CompletableFuture<>();
     private final AtomicLong cpuMilli;
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private volatile boolean stopping;
@@ -99,6 +100,11 @@ final class DockerContainer implements Container {
     @Override
     public Optional<String> image() {
         return image;
+    }
+
+    @Override
+    public CompletableFuture<Map<String, String>> imageVolumes() {
+        return imageVolumes;
     }
 
     /** Starts watching, until the container has ended or the engine's threads are closed. */
@@ -142,6 +148,7 @@ final class DockerContainer implements Container {
             try {
                 JsonNode inspected = engine.get(path + "/json");
                 readSecrets(inspected);
+                imageVolumes.complete(new ImageVolumes(spec).created(inspected));
                 // Podman says that a container no longer runs as soon as it is asked to stop it.
                 if (!inspected.at("/State/Running").asBoolean()
                         && !inspected.at("/State/Status").asText().equals("stopping")) {

@@ -150,7 +150,7 @@ public final class DockerContainerizer implements Containerizer {
                 }
                 launched.complete(openFiles.launch(limit -> launchNow(spec, limit)));
             } catch (IOException | RuntimeException e) {
-                abandon(spec.id());
+                abandon(spec, again);
                 boolean forUsers = e instanceof EngineException || e instanceof IllegalArgumentException;
                 launched.completeExceptionally(
                         new LaunchException("cannot start the container: " + (forUsers ? e.getMessage() : e), e));
@@ -174,6 +174,7 @@ public final class DockerContainerizer implements Containerizer {
         confined.ifPresent(container -> container.restrict(request));
         limit.accept(request);
         request.put("Image", present.name());
+        new ImageVolumes(spec).mount(request, present.inspected());
         if (spec.folders().stream().anyMatch(StagedVolume::isPersistent)) {
             // Nothing reads the result of the image's own check, and it would start commands during a backup's pause.
             request.putObject("Healthcheck").putArray("Test").add("NONE");
@@ -216,7 +217,8 @@ public final class DockerContainerizer implements Containerizer {
         Started started = started(spec, inspected);
         records.saveStarted(started);
         Container container = watch(spec, started, output, images.withDigest(image, present));
-        NewVolumes.withUnkept(names.warning(), inspected).ifPresent(container.warning()::complete);
+        container.imageVolumes().complete(new ImageVolumes(spec).created(inspected));
+        names.warning().ifPresent(container.warning()::complete);
         return container;
     }
 
@@ -252,13 +254,17 @@ public final class DockerContainerizer implements Containerizer {
     }
 
     /** A failed launch leaves nothing; if the engine is away, the next cleanup sees to that. */
-    private void abandon(ContainerId id) {
+    private void abandon(ContainerSpec spec, boolean hasRun) {
+        ContainerId id = spec.id();
         if (Thread.currentThread().isInterrupted()) {
             return; // the next agent process decides
         }
         wanted.remove(id);
         try {
             engine.remove(ContainerRequest.name(id));
+            if (!hasRun) {
+                new ImageVolumes(spec).discard(engine);
+            }
         } catch (EngineException e) {
             LOG.debug("cannot remove container {} now", id, e);
         }

@@ -13,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -114,10 +115,28 @@ final class Engine implements AutoCloseable {
         }
     }
 
-    /** Removes a container with its anonymous volumes, also one that runs. It need not exist. */
+    /** Removes a container with the anonymous volumes that nobody needs, also one that runs. It need not exist. */
     void remove(String container) throws EngineException {
+        Optional<JsonNode> inspected = find("/containers/" + container + "/json");
+        if (inspected.isEmpty()) {
+            return;
+        }
+        Map<Boolean, List<String>> volumes = ImageVolumes.bySurvival(inspected.get());
+        boolean spares = !volumes.getOrDefault(true, List.of()).isEmpty();
+        delete("/containers/" + container + "?v=" + (spares ? 0 : 1) + "&force=1");
+        for (String name : spares ? volumes.getOrDefault(false, List.of()) : List.<String>of()) {
+            removeVolume(name);
+        }
+    }
+
+    /** Deletes a volume with its data. It need not exist. */
+    void removeVolume(String name) throws EngineException {
+        delete("/volumes/" + encode(name));
+    }
+
+    private void delete(String path) throws EngineException {
         try {
-            JsonNode unused = send(Call.of("DELETE", "/containers/" + container + "?v=1&force=1"));
+            JsonNode unused = send(Call.of("DELETE", path));
         } catch (EngineException e) {
             if (!e.isNotFound()) {
                 throw e;

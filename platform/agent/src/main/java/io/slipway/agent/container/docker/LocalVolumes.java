@@ -7,7 +7,6 @@ import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,7 @@ record LocalVolumes(Engine engine, DockerSettings settings, Set<ContainerId> wan
     }
 
     @Override
-    public void export(String name, OutputStream tar) throws IOException {
+    public void export(String name, Reader reader) throws IOException {
         if (find(name).isEmpty()) {
             throw new IOException("the engine has no local volume " + name);
         }
@@ -56,16 +55,20 @@ record LocalVolumes(Engine engine, DockerSettings settings, Set<ContainerId> wan
                 new ContainerInfo.Source.EngineVolume("", name, Map.of()),
                 "/volume",
                 true);
+        ImageVolumes.spareMounted(request);
         wanted.add(id);
         try {
             EngineSockets.markUsed(settings);
             PauseImage.provide(engine);
             JsonNode unused =
                     engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(container), request));
-            long unusedBytes = engine.within(
+            boolean unusedResult = engine.within(
                     COPY_TIMEOUT,
                     Engine.Call.of("GET", "/containers/" + container + "/archive?path=" + Engine.encode("/volume/.")),
-                    body -> body.transferTo(tar));
+                    body -> {
+                        reader.read(body);
+                        return true;
+                    });
         } finally {
             wanted.remove(id);
             engine.remove(container);
@@ -75,7 +78,7 @@ record LocalVolumes(Engine engine, DockerSettings settings, Set<ContainerId> wan
     @Override
     public void delete(String name) throws IOException {
         if (find(name).isPresent()) {
-            JsonNode unused = engine.send(Engine.Call.of("DELETE", "/volumes/" + name));
+            engine.removeVolume(name);
         }
     }
 }

@@ -2,14 +2,11 @@ package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.mesosapi.ContainerInfo;
-import io.slipway.runtime.codes.FixedWording;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The folders of the host and the named volumes that a container is the first to use. The engine would create them for
@@ -49,23 +46,5 @@ record NewVolumes(List<Path> folders, List<String> named) {
                 owner.giveNew(folder);
             }
         }
-    }
-
-    /** Adds to a warning that a started container has a {@code VOLUME} of its image, which is deleted with it. */
-    static Optional<String> withUnkept(Optional<String> warning, JsonNode inspected) {
-        return Stream.concat(warning.stream(), unkept(inspected).stream()).reduce((one, other) -> one + "; " + other);
-    }
-
-    private static Optional<String> unkept(JsonNode inspected) {
-        return inspected
-                .path("Mounts")
-                .valueStream()
-                .filter(mount -> mount.path("Name").asText().matches("[0-9a-f]{64}"))
-                .map(mount -> mount.path("Destination").asText())
-                .filter(path -> !path.matches("(/var)?/(tmp|run|log|cache)(/.*)?"))
-                .sorted()
-                .findFirst()
-                .map(path -> FixedWording.UNKEPT_VOLUME.with(
-                        path + " is deleted when the task ends; a persistent volume there keeps it"));
     }
 }

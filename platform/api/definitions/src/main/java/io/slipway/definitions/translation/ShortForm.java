@@ -24,27 +24,18 @@ record ShortForm(Draft draft, Member member) {
     private static final int PORT_MAX = 65_535;
 
     /** The fields that stand for one label each. */
-    private static final Map<String, String> LABELS = new TreeMap<>(Map.of(
-            "drainDelay",
-            DrainLabels.DELAY,
-            "drainTimeout",
-            DrainLabels.TIMEOUT,
-            "responseTime",
-            DrainLabels.RESPONSE,
-            "deploymentTimeout",
-            AppDefinition.DEPLOYMENT_TIMEOUT_LABEL,
-            "shortNames",
-            ShortNames.LABEL,
-            "shareWith",
-            "SLIPWAY_SHARE",
-            "movable",
-            DataUse.MOVABLE_LABEL,
-            "uniqueHosts",
-            ServiceLabels.UNIQUE_HOSTS,
-            "jdk",
-            AppDefinition.JDK_LABEL,
-            "plans",
-            ServiceLabels.PLANS));
+    private static final Map<String, String> LABELS = new TreeMap<>(Map.ofEntries(
+            Map.entry("drainDelay", DrainLabels.DELAY),
+            Map.entry("drainTimeout", DrainLabels.TIMEOUT),
+            Map.entry("responseTime", DrainLabels.RESPONSE),
+            Map.entry("deploymentTimeout", AppDefinition.DEPLOYMENT_TIMEOUT_LABEL),
+            Map.entry("shortNames", ShortNames.LABEL),
+            Map.entry("shareWith", "SLIPWAY_SHARE"),
+            Map.entry("movable", DataUse.MOVABLE_LABEL),
+            Map.entry("scratch", "SLIPWAY_SCRATCH"),
+            Map.entry("uniqueHosts", ServiceLabels.UNIQUE_HOSTS),
+            Map.entry("jdk", AppDefinition.JDK_LABEL),
+            Map.entry("plans", ServiceLabels.PLANS)));
 
     /** The fields of {@code health}, with their names in a health check. */
     private static final Map<String, String> TIMES = new TreeMap<>(Map.of(

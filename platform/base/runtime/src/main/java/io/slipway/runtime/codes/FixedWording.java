@@ -19,8 +19,6 @@ public enum FixedWording {
     CANNOT_PULL("cannot pull "),
     /** As the cause of {@link #CANNOT_PULL}. */
     PULL_STALLED("no progress for "),
-    /** Anywhere in a running task's status; the path follows. */
-    UNKEPT_VOLUME("what it writes to the VOLUME "),
     /** In the stored end of a job's run. */
     STOPPED_ON_REQUEST("it was stopped on request"),
     /** In the stored end of a job's run. */
@@ -61,11 +59,6 @@ public enum FixedWording {
                         found.group(1),
                         found.group(2),
                         find(PULL_STALLED.with("\\d+ s"), found.group(2)).map(MatchResult::group)));
-    }
-
-    /** Finds {@link #UNKEPT_VOLUME} in the message of a task, and returns the rest of the message from there. */
-    public static Optional<String> unkeptVolume(String message) {
-        return find(UNKEPT_VOLUME.with(".*"), message).map(MatchResult::group);
     }
 
     private static Optional<MatchResult> find(String pattern, String text) {

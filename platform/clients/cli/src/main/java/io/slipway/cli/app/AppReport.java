@@ -6,7 +6,6 @@ import io.slipway.client.Deployment;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.deploy.watch.Obstacles;
-import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.text.Format;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ public final class AppReport {
                 && Obstacles.stateOf(task).equals("starting")) {
             return task.message(); // why its health check does not pass yet
         } else if (task.running() && task.healthy().orElse(true)) {
-            return FixedWording.unkeptVolume(task.message()).orElse("");
+            return "";
         }
         return task.running() ? task.lastHealthFailure() : task.message();
     }

@@ -21,8 +21,6 @@ public final class Notes {
     /** The field with Slipway's own settings. */
     public static final String EXTENSION = "x-slipway";
 
-    private static final String DATA_AT_RISK = "DATA AT RISK: ";
-
     private final Set<Note> notes =
             new TreeSet<>(Comparator.comparing((Note note) -> note.place().file())
                     .thenComparingInt(note -> note.place().line())
@@ -142,18 +140,12 @@ public final class Notes {
                 && Suggestions.nearest(name, List.of(EXTENSION)).isPresent();
     }
 
-    /** As {@link #add}, for a difference that can cost data. */
-    public void addDataRisk(Yaml about, String text) {
-        add(about, DATA_AT_RISK + text);
-    }
-
-    /** As {@link #lines}, for a terminal: equal notes are one line, and those about data come last. */
+    /** As {@link #lines}, for a terminal: equal notes are one line. */
     public List<String> summary() {
         return notes.stream()
                 .collect(Collectors.groupingBy(Note::text, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .sorted(Comparator.comparing(equal -> equal.get(0).text().startsWith(DATA_AT_RISK)))
                 .map(Notes::folded)
                 .toList();
     }

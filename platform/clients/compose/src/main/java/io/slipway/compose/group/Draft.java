@@ -15,7 +15,6 @@ final class Draft {
     private final Map<String, Place> places = new HashMap<>();
     private final List<WantedVolume> wanted = new ArrayList<>();
     private final List<UnpublishedPort> unpublished = new ArrayList<>();
-    private boolean losesData;
     private Json json = Json.object();
 
     Draft(Service service) {
@@ -87,15 +86,6 @@ final class Draft {
 
     List<UnpublishedPort> unpublished() {
         return unpublished;
-    }
-
-    /** Records that its image has data which no volume keeps over a restart. */
-    void markUnkeptData() {
-        losesData = true;
-    }
-
-    boolean losesData() {
-        return losesData;
     }
 
     Json get(String path) {

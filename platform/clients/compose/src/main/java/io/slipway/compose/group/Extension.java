@@ -14,14 +14,12 @@ import java.util.stream.Stream;
 /** Adds what the field {@code x-slipway} of a service says: fields of an app, in the long or the short form. */
 record Extension(Service service, Draft draft, Target target, Notes notes) {
     /** Other parts of the translation read them. */
-    private static final List<String> OWN = List.of("movable", "shareWith", Mounts.CHOICES, "backup", "job", "id");
+    private static final List<String> OWN =
+            List.of("movable", "scratch", "shareWith", Mounts.CHOICES, "backup", "job", "id");
 
     void apply(Networking networking) {
-        Yaml shares = get("shareWith");
-        List<String> teams = shares.isScalar() ? List.of(shares.text()) : shares.texts();
-        if (!teams.isEmpty()) {
-            draft.label("SLIPWAY_SHARE", String.join(",", teams), shares);
-        }
+        addList("shareWith", "SLIPWAY_SHARE");
+        addList("scratch", "SLIPWAY_SCRATCH");
         BackupLabels.add(get("backup"), draft, notes);
         if (Quantities.flag(get("movable"))) {
             draft.label(DataUse.MOVABLE_LABEL, "true", get("movable"));
@@ -40,6 +38,18 @@ record Extension(Service service, Draft draft, Target target, Notes notes) {
                                     .map(Field::name)
                                     .collect(Collectors.joining(" ")));
             addFields(overlay.without("release"), networking);
+        }
+    }
+
+    /** Returns the items of a field that may also be a single text. */
+    static List<String> list(Yaml field) {
+        return field.isScalar() ? List.of(field.text()) : field.texts();
+    }
+
+    private void addList(String field, String label) {
+        List<String> items = list(get(field));
+        if (!items.isEmpty()) {
+            draft.label(label, String.join(",", items), get(field));
         }
     }
 

@@ -92,8 +92,8 @@ record Mounts(
     }
 
     /**
-     * Compose restarts the same container and hands its anonymous volumes on, but each task begins afresh. A service
-     * that runs without one gets none: the restart for it would lose what it has.
+     * Declares volumes for a new service, because known databases get one also where their image has no VOLUME. For
+     * the other services, the cluster keeps each VOLUME by itself.
      */
     private void keepDataOfImage() {
         if (Quantities.flag(service.get(Service.EXTENSION, "movable"))) {
@@ -104,11 +104,13 @@ record Mounts(
         List<String> kept = present.flatMap(app -> app.at("labels", IMAGE_LABEL).text())
                 .map(paths -> List.of(paths.split(":")))
                 .orElse(List.of());
-        List<String> mounted = Stream.concat(
-                        targets(".*"), service.get("tmpfs").texts().stream().map(path -> path.split(":", 2)[0]))
+        List<String> mounted = Stream.of(
+                        targets(".*"),
+                        service.get("tmpfs").texts().stream().map(path -> path.split(":", 2)[0]),
+                        Extension.list(service.get(Service.EXTENSION, "scratch")).stream())
+                .flatMap(paths -> paths)
                 .collect(Collectors.toCollection(ArrayList::new));
-        for (String path : Stream.concat(
-                        kept.stream(), (isNew ? target.dataFolders(image) : image.dataFolders()).stream())
+        for (String path : Stream.concat(kept.stream(), isNew ? target.dataFolders(image).stream() : Stream.empty())
                 .toList()) {
             Mount mount = new Mount(service, service.yaml(), path, false, List.of(new Mount.Use(service, true)));
             if (kept.contains(path)
@@ -119,7 +121,7 @@ record Mounts(
             }
             mounted.add(path);
             if (kept.contains(path)
-                    || (isNew && mount.isExclusive() && !draft.get("everyNode").flag(false))) {
+                    || (mount.isExclusive() && !draft.get("everyNode").flag(false))) {
                 volumes().anonymous(mount);
                 draft.label(
                         IMAGE_LABEL,
@@ -129,13 +131,6 @@ record Mounts(
                                         .orElse("")
                                 + path,
                         service.yaml());
-            } else {
-                draft.markUnkeptData();
-                notes.addDataRisk(
-                        service.yaml(),
-                        "its data below " + path
-                                + " is lost whenever it restarts; a named volume keeps"
-                                + " it, and 'x-slipway: {movable: true}' accepts that");
             }
         }
     }

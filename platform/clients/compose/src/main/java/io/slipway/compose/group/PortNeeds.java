@@ -1,6 +1,5 @@
 package io.slipway.compose.group;
 
-import io.slipway.compose.file.Notes;
 import io.slipway.yaml.Yaml;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,8 +18,7 @@ record PortNeeds(boolean allPorts, int leading) {
 
     private static final Pattern OF_PORT = Pattern.compile("HAPROXY_([0-9]{1,3})_.*");
 
-    /** @param draft with its mounts */
-    static PortNeeds of(Service service, List<Service> all, Draft draft, Target target, Notes notes) {
+    static PortNeeds of(Service service, List<Service> all, Target target) {
         PortNeeds mapped = new PortNeeds(false, Integer.MAX_VALUE);
         boolean runsMapped = new EarlierData(target.present())
                 .app(service)
@@ -33,10 +31,6 @@ record PortNeeds(boolean allPorts, int leading) {
                                 || all.stream()
                                         .anyMatch(one ->
                                                 one.get("network_mode").text().equals("host"))))) {
-            return mapped;
-        }
-        if (runsMapped && draft.losesData()) {
-            notes.add(service.yaml(), "it keeps its host ports, because the restart without them would lose its data");
             return mapped;
         }
         return new PortNeeds(true, namedIndexes(service).max().orElse(-1) + 1);

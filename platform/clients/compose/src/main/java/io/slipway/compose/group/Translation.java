@@ -240,7 +240,7 @@ public final class Translation {
         Copies copies = new Copies(draft, target, notes);
         notes.attempt(() -> copies.addGrants(service, project));
         notes.attempt(() -> new Mounts(service, image, draft, copies, project, target, notes).translate(services));
-        PortNeeds needs = PortNeeds.of(service, services, draft, target, notes);
+        PortNeeds needs = PortNeeds.of(service, services, target);
         Optional<HostNames> names = Optional.ofNullable(hostNames.get(service.id()));
         Networking networking = new Networking(service, draft, target, notes, needs, published, names);
         networking.translate(() -> Stream.concat(image.ports().stream(), mentions().of(service).stream())

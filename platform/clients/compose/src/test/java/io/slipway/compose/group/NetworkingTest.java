@@ -123,10 +123,7 @@ class NetworkingTest {
     }
 
     @Test
-    void aServiceIsNotRestartedForTheNetworkIfThatLosesDataOrGainsNothing() {
-        Json unkept = deploy(false, "db: {image: mysql, scale: 2}").group();
-        assertThat(deploy(true, "db: {image: mysql, scale: 2}").group()).isEqualTo(unkept);
-
+    void aServiceIsNotRestartedForTheNetworkIfThatGainsNothing() {
         local = true;
         String onLaptop = app(false, "expose: [81]");
         assertThat(app(true, "expose: [81]")).isEqualTo(onLaptop);

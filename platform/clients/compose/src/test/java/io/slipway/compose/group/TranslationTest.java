@@ -542,12 +542,11 @@ class TranslationTest {
     }
 
     @Test
-    void equalWarningsAreOneLineAndThoseAboutDataComeLast() {
+    void equalWarningsAreOneLine() {
         translate(INSTALLED, "db: {image: mysql, scale: 2}\na: {image: i, develop: {}}\nb: {image: i, develop: {}}");
         assertThat(notes.summary())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("'develop'").endsWith("(also c.yaml:4)"),
-                        line -> assertThat(line).contains("no port of 'a', 'b' is known"),
-                        line -> assertThat(line).startsWith("c.yaml:2: DATA AT RISK"));
+                        line -> assertThat(line).contains("no port of 'a', 'b' is known"));
     }
 }

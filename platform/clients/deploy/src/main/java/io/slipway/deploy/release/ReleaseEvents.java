@@ -6,7 +6,6 @@ import io.slipway.client.QueueEntry;
 import io.slipway.client.Task;
 import io.slipway.client.TaskFailure;
 import io.slipway.deploy.watch.WaitReasons;
-import io.slipway.runtime.codes.FixedWording;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -123,12 +122,7 @@ final class ReleaseEvents {
         }
         return task.healthy()
                 .map(healthy -> healthy ? "is healthy" : "fails its health check: " + task.lastHealthFailure())
-                .orElse(
-                        task.message().isEmpty()
-                                        || FixedWording.unkeptVolume(task.message())
-                                                .isPresent()
-                                ? where
-                                : where + ", " + task.message());
+                .orElse(task.message().isEmpty() ? where : where + ", " + task.message());
     }
 
     private String failed(TaskFailure failure) {

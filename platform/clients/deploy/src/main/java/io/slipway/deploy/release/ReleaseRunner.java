@@ -29,7 +29,6 @@ import io.slipway.deploy.watch.ReleaseProgress;
 import io.slipway.deploy.watch.ServedRoutes;
 import io.slipway.deploy.watch.ShutdownAction;
 import io.slipway.deploy.watch.UiLinks;
-import io.slipway.runtime.codes.FixedWording;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.util.LinkedHashMap;
@@ -244,7 +243,6 @@ final class ReleaseRunner {
                     .filter(app -> app.json().get("coverage").isObject())
                     .flatMap(app -> outageRetry.retry(() -> report.passedOver(app.id(), app.behind())).stream())
                     .forEach(line -> log.detail("warning: " + line));
-            watch.last().apps().stream().flatMap(ReleaseRunner::unkeptData).forEach(log::detail);
             ServedRoutes routes = ServedRoutes.of(
                     client, watch.last().apps().stream().flatMap(app -> app.labels().keySet().stream()));
             desired.ids().forEach(id -> routes.faults(id).forEach(line -> log.detail("warning: " + line)));
@@ -280,15 +278,6 @@ final class ReleaseRunner {
                         desired.id() + " was not released: " + reason + ".\n" + release.describe(now) + ".");
         caller.report(result(now, diff, Optional.of(failure.code()), reason, failedTasks));
         throw failure.ofRelease(now.id());
-    }
-
-    /** Only a started container shows the volumes of its image. The reader of Compose files warns by itself. */
-    private static Stream<String> unkeptData(App app) {
-        return app.tasks().stream()
-                .filter(any -> !app.labels().containsKey(Translation.SERVICE_LABEL))
-                .flatMap(task -> FixedWording.unkeptVolume(task.message()).stream())
-                .distinct()
-                .map(text -> "warning: " + app.id() + ": " + EscapedText.line(text));
     }
 
     private DeployException rolledBack(Release rollingBack, String reason) {

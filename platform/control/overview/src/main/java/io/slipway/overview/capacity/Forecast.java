@@ -16,6 +16,7 @@ import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Condition;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.launch.UniqueHosts;
@@ -88,7 +89,9 @@ final class Forecast {
                 present.stream().filter(instance -> isCurrent(app, instance)).toList();
         List<Instance> old =
                 present.stream().filter(instance -> !isCurrent(app, instance)).toList();
-        if (app.isResident()) {
+        List<VolumeLocation> volumes = state.scheduler().volumes().getOrDefault(app.id(), List.of());
+        if (app.isResident()
+                || !(app.isOnEveryNode() || ImageVolumes.of(app, volumes).isEmpty())) {
             return inPlace(app, wanted, current, old);
         }
         Trial trial = trial(app, wanted, KillOrder.nodes(current));
@@ -172,7 +175,8 @@ final class Forecast {
         Set<Integer> running = current.stream().map(Instance::index).collect(Collectors.toSet());
         List<Integer> returning = volumes.stream()
                 .map(VolumeLocation::index)
-                .filter(index -> !running.contains(index))
+                .filter(index -> !running.contains(index)
+                        && Claims.location(app, index, volumes).isPresent())
                 .distinct()
                 .sorted()
                 .limit(needed)

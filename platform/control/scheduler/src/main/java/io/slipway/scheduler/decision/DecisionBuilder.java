@@ -206,7 +206,7 @@ public final class DecisionBuilder {
     public void wipe(List<VolumeLocation> volumes, Set<PathId> wiped) {
         destroy(volumes.stream()
                 .filter(volume -> volume.name() == null
-                        ? volume.engine() == null
+                        ? volume.engine() == null || volume.isOfImage()
                         : data().users().of(volume).stream()
                                 .allMatch(user -> wiped.stream().anyMatch(user.id()::isWithin)))
                 .toList());

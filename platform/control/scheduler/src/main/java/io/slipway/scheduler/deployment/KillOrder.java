@@ -48,12 +48,7 @@ public final class KillOrder {
             return List.of();
         }
         if (ServiceLabels.isUpdatedByPlan(app)) {
-            return candidates.stream()
-                    .sorted(Comparator.comparing((Instance instance) -> !sentenced.contains(instance.id()))
-                            .thenComparing(
-                                    Comparator.comparingLong(Instance::index).reversed()))
-                    .limit(count)
-                    .toList();
+            return byIndex(candidates, sentenced, count);
         }
         Comparator<Instance> use = byUse(app, candidates, sentenced, serving);
         List<Instance> order = new ArrayList<>(candidates);
@@ -74,6 +69,15 @@ public final class KillOrder {
             begin = end;
         }
         return List.copyOf(chosen);
+    }
+
+    /** Returns the first {@code count}: the chosen ones, then those with the highest index, whatever their health. */
+    public static List<Instance> byIndex(List<Instance> candidates, Set<InstanceId> sentenced, int count) {
+        return candidates.stream()
+                .sorted(Comparator.comparing((Instance instance) -> !sentenced.contains(instance.id()))
+                        .thenComparing(Comparator.comparingLong(Instance::index).reversed()))
+                .limit(Math.max(0, count))
+                .toList();
     }
 
     /**

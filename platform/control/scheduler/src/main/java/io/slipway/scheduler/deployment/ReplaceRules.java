@@ -50,10 +50,15 @@ public record ReplaceRules(int start, int stop) {
 
     /** Returns the next step for {@code app}. */
     public static ReplaceRules of(RunSpec app, Count count) {
+        return of(app, count, app.isResident());
+    }
+
+    /** @param inPlace whether each instance has volumes of its own, so that it is restarted rather than replaced */
+    public static ReplaceRules of(RunSpec app, Count count, boolean inPlace) {
         int wanted = app.instances();
         int minServing = minServing(app);
         int maxInstances = maxInstances(app);
-        if (!app.isResident() && needsOwnPlace(app)) {
+        if (!app.isResident() && (inPlace || needsOwnPlace(app))) {
             maxInstances = wanted;
             minServing = Math.min(minServing, Math.max(0, wanted - 1));
         }
@@ -68,7 +73,7 @@ public record ReplaceRules(int start, int stop) {
         int spare = count.serving() - minServing;
         int surplus = count.old() + count.freshServing() - wanted;
         int stop = Math.max(0, Math.max(spare, surplus));
-        if (app.isResident() && (surplus > 0 || count.leaving() > 0)) {
+        if (inPlace && (surplus > 0 || count.leaving() > 0)) {
             stop = Math.max(0, surplus);
         }
         // Instances that are ending still use resources. If nothing else can proceed, idle old instances are stopped.

@@ -150,7 +150,7 @@ public final class EveryNode {
         List<RunSpec> history = core.trees().versions(app.id());
         Predicate<Instance> serves =
                 instance -> Serving.isServing(instance.definitionIn(history).orElse(app), instance);
-        boolean handsOver = Handover.of(app, history).isPresent();
+        boolean handsOver = Handover.of(app, history).isPresent() && !core.isStationary(app);
         return new NodePlanner(app, Requirements.of(app, defaultRoles), known, serves, mayUpdate, handsOver)
                 .plan(core.instances(app.id()), askedAt, preemptable);
     }

@@ -8,6 +8,8 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.placement.DataAccess;
+import io.slipway.scheduler.instance.Claims;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -162,15 +164,39 @@ public final class DataGate {
                                 + writer.placed().hostname() + " still writes to " + volume + ", which is not shared"));
     }
 
-    /** Why a waiting instance must not start on the persistent volumes of this version. */
+    /** The volumes that bind an instance of this version to their node. */
+    public List<VolumeLocation> own(RunSpec app, Instance instance) {
+        List<VolumeLocation> all = core.volumeTable().of(app.id(), instance.index());
+        return app.isOnEveryNode()
+                ? List.of()
+                : Stream.concat(
+                                app.isResident() ? Claims.claimed(app, all).stream() : Stream.empty(),
+                                ImageVolumes.of(app, all).stream())
+                        .toList();
+    }
+
+    /** Whether a task may still write to this volume, which only one may have. */
+    public boolean isWritten(VolumeLocation volume) {
+        return otherWriter(volume.persistenceId()).isPresent();
+    }
+
+    /** Why a waiting instance must not start on its own volumes. One for every node waits while any is copied. */
     public Optional<String> obstacle(RunSpec app, Instance instance) {
-        if (!app.isResident()) {
+        if (core.volumes(app.id()).isEmpty()) {
             return Optional.empty();
         }
         Map<String, String> held = holds.reasons();
-        return core.volumeTable().of(app.id(), instance.index()).stream()
+        if (app.isOnEveryNode()) {
+            return core.imageVolumes(app).stream()
+                    .filter(volume -> !volume.lost())
+                    .flatMap(volume -> unusable(volume, held, "it").stream())
+                    .findFirst();
+        }
+        return own(app, instance).stream()
                 .flatMap(volume -> unusable(volume, held, "instance " + instance.index())
-                        .or(() -> volume.name() == null ? Optional.empty() : otherWriter(volume.persistenceId()))
+                        .or(() -> volume.name() == null && !volume.isOfImage()
+                                ? Optional.empty()
+                                : otherWriter(volume.persistenceId()))
                         .stream())
                 .findFirst();
     }
@@ -179,9 +205,7 @@ public final class DataGate {
     public List<String> wouldWriteAlone(RunSpec app, Instance instance) {
         return Stream.concat(
                         users.writtenAlone(DataUse.of(app)),
-                        core.volumeTable().of(app.id(), instance.index()).stream()
-                                .filter(one -> app.isResident())
-                                .map(VolumeLocation::persistenceId))
+                        own(app, instance).stream().map(VolumeLocation::persistenceId))
                 .toList();
     }
 
@@ -193,7 +217,7 @@ public final class DataGate {
                 DataAccess access = access(app);
                 Optional<String> common =
                         access.isOpen() ? closed(app, access.nodes()) : Optional.of(access.obstacle());
-                if (common.isPresent() || app.isResident()) {
+                if (common.isPresent() || core.isStationary(app)) {
                     core.instances(id).stream()
                             .filter(Instance::isWaiting)
                             .forEach(one ->

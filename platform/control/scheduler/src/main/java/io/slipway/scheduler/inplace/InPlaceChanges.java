@@ -61,7 +61,7 @@ public final class InPlaceChanges {
             RunSpec after = change.after();
             if (before != null
                     && after != null
-                    && before.isResident()
+                    && core.isStationary(before)
                     && !needs(before).equals(needs(after))) {
                 refuseShrinking(before, after);
                 resized.put(change.id(), after);
@@ -150,7 +150,7 @@ public final class InPlaceChanges {
     public List<RunSpec> changing() {
         return core.deployments().stream()
                 .flatMap(deployment -> deployment.after().values().stream())
-                .filter(app -> app.isResident() || keepsNodeAlone(app))
+                .filter(app -> core.isStationary(app) || keepsNodeAlone(app))
                 .toList();
     }
 
@@ -174,10 +174,12 @@ public final class InPlaceChanges {
         }
         Run run = instance.placed();
         return master.headroom()
-                .filter(any -> app.isResident() && resizes(app, instance))
+                .filter(any -> core.isStationary(app) && resizes(app, instance))
                 .flatMap(headroom -> headroom.agents().containsKey(run.agentId())
                         ? shortage(afterRestarted(headroom, app), app, instance)
-                        : Optional.of("agent " + run.hostname() + " has not reported its resources yet"))
+                        : Optional.of("agent " + run.hostname() + " has not reported its resources yet")
+                                // The master only has to watch agents that have claims.
+                                .filter(any -> !run.volumes().isEmpty()))
                 .or(() -> fetchesNewLogin(app, instance) ? Optional.empty() : images.missing(app, instance))
                 .map(why -> "instance " + instance.index() + " keeps running until its new version can start: " + why);
     }

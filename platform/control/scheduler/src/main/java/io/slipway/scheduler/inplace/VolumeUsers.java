@@ -4,9 +4,11 @@ import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Volume;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.placement.VolumeGuests;
 import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -82,7 +84,9 @@ public final class VolumeUsers {
     /** Whether any version of one of these apps uses data. */
     public boolean includesAny(Set<PathId> apps) {
         refresh();
-        return apps.stream().anyMatch(histories::containsKey);
+        return apps.stream()
+                .anyMatch(id ->
+                        histories.containsKey(id) || core.volumes(id).stream().anyMatch(VolumeLocation::isOfImage));
     }
 
     private Stream<PathId> candidates(Stream<String> names) {
@@ -138,7 +142,7 @@ public final class VolumeUsers {
         return spec.id().equals(volume.app())
                 && (volume.isHostPath()
                         ? !DataUse.of(spec).leftBehind().isEmpty()
-                        : definedSize(spec, volume).isPresent());
+                        : definedSize(spec, volume).isPresent() || ImageVolumes.isMounted(spec, volume));
     }
 
     /** The size of the persistent volume of this definition that is the given one. */
@@ -163,23 +167,47 @@ public final class VolumeUsers {
                 .filter(one -> one.run() != null && one.placed().agentId().equals(volume.agentId()))
                 .filter(one -> volume.isHostPath()
                         || ownIds(one).anyMatch(volume.persistenceId()::equals)
+                        || hasForImage(one, volume)
                         || mounts(useOf(one), volume))
                 .toList();
+    }
+
+    /** Whether the task of an instance has this volume for its image. If its version is forgotten, it may have it. */
+    private boolean hasForImage(Instance instance, VolumeLocation volume) {
+        if (!volume.isOfImage() || !volume.app().equals(instance.app())) {
+            return false;
+        }
+        AgentId agent = instance.placed().agentId();
+        boolean everyNode =
+                core.runSpec(instance.app()).filter(RunSpec::isOnEveryNode).isPresent();
+        return volume.agentId().equals(agent)
+                && (everyNode || volume.index() == instance.index())
+                && instance.definitionIn(core.trees().versions(instance.app()))
+                        .map(own -> ImageVolumes.isMounted(own, volume))
+                        .orElse(true);
+    }
+
+    private Stream<String> ofImage(Instance instance) {
+        return core.volumes(instance.app()).stream()
+                .filter(volume -> hasForImage(instance, volume))
+                .map(VolumeLocation::persistenceId);
     }
 
     private static Stream<String> ownIds(Instance instance) {
         return instance.placed().volumes().stream().map(PersistentVolume::persistenceId);
     }
 
-    /** What the task of an instance writes alone: the ids of volumes that have names, and external volumes. */
+    /** What the task of an instance writes alone: the ids of volumes that have names or are of images, and external ones. */
     public List<String> writtenAlone(Instance instance) {
-        return Stream.concat(
+        return Stream.of(
                         ownIds(instance)
                                 .filter(id -> core.volumeTable()
                                         .get(id)
-                                        .filter(one -> one.name() != null)
+                                        .filter(one -> one.name() != null || one.isOfImage())
                                         .isPresent()),
+                        ofImage(instance),
                         writtenAlone(useOf(instance)))
+                .flatMap(keys -> keys)
                 .toList();
     }
 
@@ -190,7 +218,9 @@ public final class VolumeUsers {
                 .map(VolumeLocation::persistenceId);
         return Stream.concat(
                         writtenAlone(instance).stream(),
-                        Stream.concat(ownIds(instance), named).map(VolumeUsers::mountKey))
+                        Stream.of(ownIds(instance), ofImage(instance), named)
+                                .flatMap(ids -> ids)
+                                .map(VolumeUsers::mountKey))
                 .toList();
     }
 

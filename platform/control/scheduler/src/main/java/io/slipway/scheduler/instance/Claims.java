@@ -44,7 +44,10 @@ public final class Claims {
         for (VolumeLocation volume : volumes) {
             if (!volume.doomed() && volume.index() == VolumeLocation.NO_INSTANCE) {
                 idle.add(booking(volume));
-            } else if (!volume.doomed()) {
+            } else if (!volume.doomed()
+                    && apps.apply(volume.app())
+                            .filter(app -> claimed(app, List.of(volume)).isEmpty())
+                            .isEmpty()) {
                 ids.computeIfAbsent(volume.app(), app -> new HashMap<>())
                         .computeIfAbsent(volume.index(), index -> new ArrayList<>())
                         .add(volume.persistenceId());
@@ -68,12 +71,26 @@ public final class Claims {
         return new Call.KeepClaims(names, idle);
     }
 
-    /** Where the instance with this index has its data, given all volumes of its app; empty if it has none yet. */
+    /** Returns the volumes that count for the claim of an instance: not those that it only has for its image. */
+    public static List<VolumeLocation> claimed(RunSpec app, List<VolumeLocation> volumes) {
+        return volumes.stream()
+                .filter(volume -> !volume.isOfImage()
+                        || app.persistentVolumes().stream()
+                                .anyMatch(one -> one.containerPath().equals(volume.containerPath())))
+                .toList();
+    }
+
+    /** Where the instance with this index has its data, given all volumes of its app; empty if it may go anywhere. */
     public static Optional<DataLocation> location(RunSpec app, int index, List<VolumeLocation> ofApp) {
-        List<VolumeLocation> volumes =
+        if (ofApp.isEmpty() || app.isOnEveryNode()) {
+            return Optional.empty();
+        }
+        List<VolumeLocation> own =
                 ofApp.stream().filter(volume -> volume.index() == index).toList();
+        List<VolumeLocation> claimed = app.isResident() ? claimed(app, own) : List.of();
+        List<VolumeLocation> volumes = claimed.isEmpty() ? ImageVolumes.of(app, own) : claimed;
         Map<String, DataLocation.Existing> existing = new HashMap<>();
-        volumes.forEach(volume ->
+        claimed.forEach(volume ->
                 existing.put(volume.containerPath(), new DataLocation.Existing(volume.persistenceId(), volume.disk())));
         List<String> ids = volumes.stream().map(VolumeLocation::persistenceId).toList();
         return volumes.stream()

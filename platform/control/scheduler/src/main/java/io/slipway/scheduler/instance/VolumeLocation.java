@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ImageVolume;
 import io.slipway.placement.Node;
 import io.slipway.resources.Attributes;
 import java.util.List;
@@ -99,6 +100,25 @@ public record VolumeLocation(
                 new Life(null, List.of(), engine, 0, false, false));
     }
 
+    /**
+     * The volume that an agent has created for the task of an instance.
+     *
+     * @param container the task's name if it is one of a pod; else empty
+     */
+    public static VolumeLocation ofImage(Instance instance, String container, ImageVolume volume) {
+        return new VolumeLocation(
+                volume.id(),
+                instance.app(),
+                instance.index(),
+                container.isEmpty() ? volume.path() : container + ":" + volume.path(),
+                instance.placed().agentId(),
+                instance.placed().hostname(),
+                List.of(),
+                false,
+                null,
+                new Life(null, List.of(), volume.engine(), 0, false, false));
+    }
+
     /** The volume that an id describes, without a name; empty if it is not the id of a volume. */
     public static Optional<VolumeLocation> ofFolder(
             String id, Node node, @Nullable String disk, @Nullable String engine) {
@@ -170,6 +190,11 @@ public record VolumeLocation(
         return more().hostPath;
     }
 
+    /** Whether it was created for the {@code VOLUME} of an image; see {@link ImageVolumes}. */
+    public boolean isOfImage() {
+        return VolumeNames.isOfImage(persistenceId);
+    }
+
     /** Whether its node is gone. Its users wait until a person restores or removes it. */
     public boolean lost() {
         return more().lost;
@@ -191,6 +216,11 @@ public record VolumeLocation(
         return with(new Life(more().origin, names(), engine(), mebibytes, isHostPath(), lost()));
     }
 
+    /** Returns a copy whose data is in a folder of its agent, which moves it there from the engine if need be. */
+    public VolumeLocation inFolder() {
+        return with(new Life(more().origin, names(), null, sizeMb(), isHostPath(), lost()));
+    }
+
     /** Returns a copy whose node is gone. */
     public VolumeLocation asLost() {
         return with(new Life(more().origin, names(), engine(), sizeMb(), isHostPath(), true));
@@ -199,8 +229,9 @@ public record VolumeLocation(
     /** An id for a copy of it. */
     public String nextId(String unique) {
         String name = name();
+        String path = isOfImage() ? ImageVolume.MARK + containerPath : containerPath;
         return VolumeNames.id(
-                app, index == NO_INSTANCE && name != null ? NamedVolume.shortName(name) : containerPath, index, unique);
+                app, index == NO_INSTANCE && name != null ? NamedVolume.shortName(name) : path, index, unique);
     }
 
     /** Returns the same volume in another folder. */

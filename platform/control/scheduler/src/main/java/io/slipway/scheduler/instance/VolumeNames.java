@@ -1,6 +1,7 @@
 package io.slipway.scheduler.instance;
 
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.ImageVolume;
 import io.slipway.mesosapi.PersistentVolume;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,7 +17,7 @@ public final class VolumeNames {
 
     /** @param unique differs from that of all earlier volumes of this instance and path */
     public static String id(PathId app, String containerPath, int index, String unique) {
-        return app.safe() + "#" + flat(containerPath) + "#" + (index < 0 ? "named" : index) + "-" + unique;
+        return app.safe() + "#" + ImageVolume.flat(containerPath) + "#" + (index < 0 ? "named" : index) + "-" + unique;
     }
 
     /** What an id says about its volume; the reverse of {@link #id}. */
@@ -28,11 +29,20 @@ public final class VolumeNames {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        String path = parts.group(1).startsWith("~") ? absolute(parts.group(1)) : parts.group(1);
+        String flat = parts.group(1);
+        String path = isOfImage(id)
+                ? absolute(flat.substring(ImageVolume.MARK.length()))
+                : flat.startsWith("~") ? absolute(flat) : flat;
         return Optional.of(new Parts(
                 appOf(id),
                 path,
                 parts.group(2).equals("named") ? VolumeLocation.NO_INSTANCE : Integer.parseInt(parts.group(2))));
+    }
+
+    /** Whether this is the id of a volume that was created for the {@code VOLUME} of an image. */
+    public static boolean isOfImage(String id) {
+        int path = id.indexOf('#') + 1;
+        return id.startsWith(ImageVolume.MARK, path) && id.indexOf('~', path) > 0;
     }
 
     private static String absolute(String flat) {
@@ -46,7 +56,7 @@ public final class VolumeNames {
 
     /** The link to a volume in the sandbox. That of an absolute path is hidden, and mounted at this path. */
     public static String link(String containerPath) {
-        return containerPath.startsWith("/") ? LINK + flat(containerPath) : containerPath;
+        return containerPath.startsWith("/") ? LINK + ImageVolume.flat(containerPath) : containerPath;
     }
 
     /** A volume of an app as its task has it. */
@@ -71,11 +81,5 @@ public final class VolumeNames {
     public static PersistentVolume shown(PersistentVolume volume) {
         return new PersistentVolume(
                 volume.persistenceId(), volume.containerPath().substring(HIDDEN.length()), volume.sizeMb());
-    }
-
-    private static String flat(String path) {
-        return path.startsWith("/")
-                ? path.replace("%", "%25").replace("~", "%7E").replace('/', '~')
-                : path;
     }
 }

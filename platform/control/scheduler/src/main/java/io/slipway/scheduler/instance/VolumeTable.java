@@ -61,6 +61,11 @@ public final class VolumeTable {
         return kept;
     }
 
+    /** Whether a volume with this id is on record, also one to be destroyed. */
+    public boolean has(String id) {
+        return all.containsKey(id);
+    }
+
     /** The volume with this id. */
     public Optional<VolumeLocation> get(String id) {
         return Optional.ofNullable(all.get(id)).filter(volume -> !volume.doomed());

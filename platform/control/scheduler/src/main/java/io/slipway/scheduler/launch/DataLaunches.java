@@ -4,8 +4,10 @@ import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Offer;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.placement.Allowances;
 import io.slipway.placement.DataAccess;
 import io.slipway.placement.Plan;
@@ -15,6 +17,7 @@ import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.inplace.DataGate;
 import io.slipway.scheduler.inplace.HostSeats;
 import io.slipway.scheduler.instance.Claims;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -24,9 +27,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Asks the {@link DataGate} again when planned launches are decided, because volumes may have changed since the plan.
@@ -47,18 +52,18 @@ final class DataLaunches {
 
     /** Counts the launch, or returns empty if it must not happen. */
     Optional<DataAccess> admit(RunSpec app, Instance instance, AgentId agent) {
-        if (!app.isResident() && DataUse.of(app).equals(DataUse.NONE)) {
+        if (!core.isStationary(app) && DataUse.of(app).equals(DataUse.NONE)) {
             return Optional.of(DataAccess.FREE);
         }
         DataGate gate = builder.data();
         DataAccess found = access.computeIfAbsent(app.id(), id -> gate.access(app));
         List<String> alone = gate.wouldWriteAlone(app, instance);
-        boolean moved = app.isResident()
-                && core.volumeTable().of(app.id(), instance.index()).stream()
-                        .anyMatch(own -> !own.agentId().equals(agent));
+        boolean moved =
+                gate.own(app, instance).stream().anyMatch(own -> !own.agentId().equals(agent));
         if (moved
                 || !found.allows(agent)
                 || gate.obstacle(app, instance).isPresent()
+                || ofImage(app, instance, agent).anyMatch(gate::isWritten)
                 || !Collections.disjoint(written, alone)
                 || !seats.computeIfAbsent(app.id(), id -> new HostSeats(core, app))
                         .take(agent)) {
@@ -67,6 +72,37 @@ final class DataLaunches {
         written.addAll(alone);
         found.volumes().values().forEach(volume -> unbooked.add(volume.id()));
         return Optional.of(found);
+    }
+
+    private Stream<VolumeLocation> ofImage(RunSpec app, Instance instance, AgentId agent) {
+        return core.volumes(app.id()).stream()
+                .filter(volume -> ImageVolumes.isFor(app, volume, instance.index(), agent)
+                        && ImageVolumes.isMounted(app, volume));
+    }
+
+    /** Gives the task of the container with this index its named volumes, and those of its image. */
+    TaskInfo mount(DataAccess access, TaskInfo task, RunSpec app, Instance instance, int container) {
+        TaskInfo named = access.mount(task, app, container);
+        if (core.volumes(app.id()).isEmpty()) {
+            return named;
+        }
+        return named.mounting(ofImage(app, instance, task.agentId())
+                .filter(volume -> task.group() == null
+                        || ImageVolumes.container(app, volume)
+                                .filter(own -> own.name().equals(task.name()))
+                                .isPresent())
+                .map(volume -> new ContainerInfo.Mount(
+                        ImageVolumes.path(volume),
+                        false,
+                        new ContainerInfo.Source.Named(
+                                volume.title(),
+                                Objects.requireNonNull(core.frameworkId()).value(),
+                                volume.persistenceId(),
+                                0,
+                                volume.disk(),
+                                volume.engine(),
+                                true)))
+                .toList());
     }
 
     /**

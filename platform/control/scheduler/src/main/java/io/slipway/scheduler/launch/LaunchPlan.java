@@ -223,7 +223,7 @@ public final class LaunchPlan {
                     instances.dropApp();
                 } else if (of.launches(core, instance)
                         && context.gate().obstacle(of.app(), instance).isEmpty()) {
-                    resident = of.app().isResident();
+                    resident = core.isStationary(of.app());
                     candidates.add(new Candidate(of.app(), instance));
                     return pending(of, instance);
                 }
@@ -306,9 +306,7 @@ public final class LaunchPlan {
     }
 
     private @Nullable DataLocation dataLocation(RunSpec app, Instance instance) {
-        return app.isResident()
-                ? Claims.location(app, instance.index(), core.volumes(app.id())).orElse(null)
-                : null;
+        return Claims.location(app, instance.index(), core.volumes(app.id())).orElse(null);
     }
 
     /** Host ports that instances with persistent volumes need again on their agents. */
@@ -354,14 +352,15 @@ public final class LaunchPlan {
             if (factory.isGroup()) {
                 List<TaskInfo> group = factory.group(instance, spec);
                 operations.add(new Call.Operation.LaunchGroup(IntStream.range(0, group.size())
-                        .mapToObj(i -> access.mount(dottedNames.addTo(group.get(i), core.root()), app, i))
+                        .mapToObj(
+                                i -> data.mount(access, dottedNames.addTo(group.get(i), core.root()), app, instance, i))
                         .toList()));
                 run = run.with(group.stream()
                         .map(task -> PodTask.staging(task.name(), task.healthCheck() != null, builder.now()))
                         .toList());
             } else {
                 TaskInfo own = dottedNames.addTo(factory.task(spec), core.root());
-                tasks.add(instance.isPaused() ? TaskFactory.idle(own) : access.mount(own, app, 0));
+                tasks.add(instance.isPaused() ? TaskFactory.idle(own) : data.mount(access, own, app, instance, 0));
             }
             launched(builder, app, instance, run);
             residence.volumes().forEach(volume -> recordVolume(builder, volume, instance, spec));
@@ -376,7 +375,12 @@ public final class LaunchPlan {
     private Residence residence(RunSpec app, Instance instance, Offer offer, Match.Fit fit) {
         // Most instances of an app have equal resources and share one object.
         return app.isResident()
-                ? Residence.of(app, instance, core.volumeTable().of(app.id(), instance.index()), offer, fit)
+                ? Residence.of(
+                        app,
+                        instance,
+                        Claims.claimed(app, core.volumeTable().of(app.id(), instance.index())),
+                        offer,
+                        fit)
                 : Residence.none(
                         resources.merge(app.id(), fit.resources(), (known, one) -> known.equals(one) ? known : one));
     }
@@ -436,7 +440,7 @@ public final class LaunchPlan {
                 builder.core()
                         .volumeTable()
                         .get(volume.persistenceId())
-                        .map(VolumeLocation::life)
+                        .map(known -> known.inFolder().life())
                         .orElse(null))));
     }
 

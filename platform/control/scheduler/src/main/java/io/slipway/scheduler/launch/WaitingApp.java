@@ -51,7 +51,7 @@ public record WaitingApp(RunSpec app, Requirements requirements, List<Node> plac
                     Requirements requirements = gate.access(app).restrict(Requirements.of(app, defaultRoles));
                     List<Node> nodes = currentNodes(core, app, departing);
                     Optional<Handover> handover = Handover.of(app, core.trees().versions(id));
-                    if (handover.isPresent() && core.split(id).isEmpty()) {
+                    if (handover.isPresent() && core.split(id).isEmpty() && !core.isStationary(app)) {
                         return handingOver(core, handover.get(), requirements, departing);
                     }
                     return app.isResident() && UniqueHosts.applies(app, core.volumes(id), hosts)

@@ -25,7 +25,7 @@ public final class Departures {
 
     /** Whether instances of the app can be replaced on other nodes. */
     public static boolean canMove(SchedulerCore core, RunSpec app) {
-        return !app.isResident()
+        return !core.isStationary(app)
                 && !app.isOnEveryNode()
                 && DataUse.of(app).named().isEmpty()
                 && new HostSeats(core, app).vacant().isEmpty();

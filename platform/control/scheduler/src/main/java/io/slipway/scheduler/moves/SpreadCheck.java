@@ -53,7 +53,7 @@ final class SpreadCheck {
                         && app.instances() > 1
                         && app.instances() <= WaitingApp.COUNTED_MAX
                         && Endings.count(app, survey.core().instances(id)) == 0
-                        && !app.isResident()
+                        && !survey.core().isStationary(app)
                         && !DataUse.of(app).bindsToNodes()
                         && !ServiceLabels.isUpdatedByPlan(app))
                 .map(app -> new SpreadCheck(survey, app))

@@ -173,16 +173,16 @@ final class ReleaseTarget {
                                 jobs.stream().anyMatch(job -> job.app().images().contains(use.image())));
     }
 
-    private static boolean stopsFirst(RunSpec spec) {
-        return spec.isResident()
+    private boolean stopsFirst(RunSpec spec) {
+        return core.isStationary(spec)
                 || spec.isSingleInstance()
                 || spec.scheduling().everyNode()
                 || !DataUse.of(spec).exclusive().isEmpty()
                 || (isComposed(spec) && spec.upgradeStrategy().minimumHealthCapacity() == 0);
     }
 
-    private static boolean hasData(RunSpec spec) {
-        return spec.isResident() || !DataUse.of(spec).exclusive().isEmpty();
+    private boolean hasData(RunSpec spec) {
+        return core.isStationary(spec) || !DataUse.of(spec).exclusive().isEmpty();
     }
 
     private static boolean isComposed(RunSpec spec) {

@@ -16,6 +16,7 @@ import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
 import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.Split;
@@ -68,6 +69,11 @@ final class StagedRequests {
                 throw ApiError.unprocessable(app.id() + " cannot run in two versions, because it has persistent volumes"
                         + " or is a single instance. Use the strategy rolling.");
             }
+            core.imageVolumes(app).stream().findFirst().map(ImageVolumes::path).ifPresent(path -> {
+                throw ApiError.unprocessable(app.id() + " cannot run in two versions, because each instance keeps data"
+                        + " in the VOLUME " + path + " of its image. Use the strategy rolling, or add 'scratch: ["
+                        + path + "]' if no later task needs that data.");
+            });
             DataUse.of(app).exclusive().stream().findFirst().ifPresent(volume -> {
                 throw ApiError.unprocessable(
                         app.id() + " cannot run in two versions, because both would write to " + volume
@@ -107,7 +113,7 @@ final class StagedRequests {
             if (before == null || after == null || (!restarts(app) && before.instances() == after.instances())) {
                 continue;
             }
-            if (DataUse.isWrittenBy(before) || DataUse.isWrittenBy(after)) {
+            if (DataUse.isWrittenBy(before) || DataUse.isWrittenBy(after) || core.isStationary(after)) {
                 return false;
             }
             worked |= (before.instances() == 0 && !before.isOnEveryNode())

@@ -16,6 +16,7 @@ import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.inplace.VolumeUsers;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.journal.Entry;
@@ -112,7 +113,11 @@ public final class VolumeOperations {
     }
 
     private boolean wants(RunSpec app, VolumeLocation volume) {
-        if (VolumeUsers.definedSize(app, volume).isEmpty()) {
+        boolean ofImage = ImageVolumes.isMounted(app, volume);
+        if (ofImage && app.isOnEveryNode()) {
+            return false; // only while a task has it
+        }
+        if (!ofImage && VolumeUsers.definedSize(app, volume).isEmpty()) {
             return app.instances() > 0
                     && (volume.name() != null
                             || core.volumeTable().hostPaths(app.id()).stream()

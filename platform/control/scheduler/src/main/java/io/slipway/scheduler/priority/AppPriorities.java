@@ -179,10 +179,10 @@ public final class AppPriorities implements PriorityReporter.Source {
         RunSpec app = waiting.app();
         Demands demands =
                 new Demands(waiting.requirements(), app.scheduling().priority().orElseThrow(), waiting.placed());
-        if (!app.isResident() && !waiting.divided()) {
+        if (!core.isStationary(app) && !waiting.divided()) {
             return demands.of(core.instances().counts(app.id()).waiting(), null, fleet);
         }
-        List<VolumeLocation> volumes = app.isResident() ? core.volumes(app.id()) : List.of();
+        List<VolumeLocation> volumes = core.volumes(app.id());
         List<Optional<DataLocation>> data = core.instances(app.id()).stream()
                 .filter(instance -> instance.isWaiting() && waiting.launches(core, instance))
                 .map(instance -> Claims.location(app, instance.index(), volumes))

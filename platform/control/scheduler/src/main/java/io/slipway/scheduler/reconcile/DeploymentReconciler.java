@@ -175,10 +175,11 @@ public final class DeploymentReconciler {
         }
     }
 
-    /** An earlier definition may have had volumes although the present one has none. */
+    /** An earlier definition may have had volumes, and the volume of an image may not be on record yet. */
     private Goal leavingGoal(RunSpec app, Instance instance) {
         return app.isResident()
                         || instance.isOrphan()
+                        || !app.images().isEmpty()
                         || !core.volumes(app.id()).isEmpty()
                 ? Goal.STOPPED
                 : Goal.DECOMMISSIONED;
@@ -297,7 +298,7 @@ public final class DeploymentReconciler {
     private void start(RunSpec app, int wanted) {
         AppCounts present = core.instances().counts(app.id());
         int start = ScaleRules.of(wanted, present.counting()).start();
-        if (app.isResident() || app.isSingleInstance()) {
+        if (core.isStationary(app) || app.isSingleInstance()) {
             // A new instance can only take the place of one that has ended.
             start = Math.min(start, Math.max(0, wanted - present.all()));
         }
@@ -311,8 +312,10 @@ public final class DeploymentReconciler {
         if (rules.stop() > 0) {
             List<Instance> candidates =
                     core.instances(app.id()).stream().filter(Instance::counts).toList();
-            KillOrder.choose(app, candidates, sentenced, serving(app, candidates), rules.stop())
-                    .forEach(instance -> dismiss(app, instance, "the app was scaled down"));
+            List<Instance> surplus = app.isResident() || !core.isStationary(app)
+                    ? KillOrder.choose(app, candidates, sentenced, serving(app, candidates), rules.stop())
+                    : KillOrder.byIndex(candidates, sentenced, rules.stop());
+            surplus.forEach(instance -> dismiss(app, instance, "the app was scaled down"));
         }
     }
 
@@ -325,7 +328,7 @@ public final class DeploymentReconciler {
 
     private void schedule(RunSpec app, int count) {
         String prefix = InstanceId.prefix(app.id());
-        for (int index : core.instances().freeIndexes(app.id(), Math.min(count, builder.remaining()))) {
+        for (int index : new InstanceData(core, app).freeIndexes(Math.min(count, builder.remaining()))) {
             Instance instance = Instance.scheduled(
                     InstanceId.generate(prefix, now, ids.random()),
                     app.id(),
@@ -444,11 +447,11 @@ public final class DeploymentReconciler {
         List<Instance> fresh = new ArrayList<>();
         List<Instance> returning = new ArrayList<>(); // being restarted
         int leaving = 0;
+        boolean inPlace = new InstanceData(core, app).restartsInPlace();
         for (Instance instance : core.instances(app.id())) {
-            // A waiting instance with persistent volumes is not replaced: it starts with the current definition, its
-            // index and its data.
-            boolean current = (drain ? !instance.isMoving() : isCurrent(app, instance))
-                    || (app.isResident() && instance.run() == null);
+            // A waiting instance with volumes is not replaced: it starts with the current definition on its data.
+            boolean current =
+                    (drain ? !instance.isMoving() : isCurrent(app, instance)) || (inPlace && instance.run() == null);
             boolean ending = instance.isToBeKilled() && !instance.condition().isUnreachable();
             if (!instance.goal().stays() || ending) {
                 leaving++;
@@ -465,7 +468,8 @@ public final class DeploymentReconciler {
         }
         int surplus = old.size() + fresh.size() + returning.size() - app.instances();
         boolean byPlan = ServiceLabels.isUpdatedByPlan(app);
-        if (byPlan) {
+        boolean byIndex = byPlan || (inPlace && !app.isResident() && surplus > 0);
+        if (byIndex) {
             scaleDown(
                     app, Stream.of(old, fresh, returning).flatMap(List::stream).toList(), sentenced);
         } else if (app.isResident()) {
@@ -477,9 +481,9 @@ public final class DeploymentReconciler {
         Set<InstanceId> freshServing = serving(app, warmups.settled(app, fresh));
         ReplaceRules.Count count = new ReplaceRules.Count(
                 healthy, old.size() - healthy, freshServing.size(), fresh.size() - freshServing.size(), leaving);
-        ReplaceRules rules = ReplaceRules.of(app, count);
+        ReplaceRules rules = ReplaceRules.of(app, count, inPlace);
         schedule(app, rules.start());
-        if (byPlan) {
+        if (byIndex) {
             return;
         }
         boolean down = leaving > 0 || fresh.size() > freshServing.size();
@@ -489,7 +493,7 @@ public final class DeploymentReconciler {
         }
         for (Instance instance : KillOrder.choose(app, old, first(app, sentenced, freshServing), serving, stop)) {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
-            if (app.isResident() && surplus-- <= 0) {
+            if (inPlace && surplus-- <= 0) {
                 down |= restart(app, instance, down && serving.contains(instance.id()), reason);
             } else if (!builder.inPlace().awaitsImage(app, instance)) {
                 dismiss(app, instance, reason);
@@ -508,7 +512,7 @@ public final class DeploymentReconciler {
     }
 
     private void scaleDown(RunSpec app, List<Instance> all, Set<InstanceId> sentenced) {
-        KillOrder.choose(app, all, sentenced, Set.of(), all.size() - app.instances())
+        KillOrder.byIndex(all, sentenced, all.size() - app.instances())
                 .forEach(instance -> dismiss(app, instance, "the app was scaled down"));
     }
 

@@ -12,6 +12,7 @@ import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.group.TreeHistory;
 import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceTable;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -436,6 +437,16 @@ public final class SchedulerCore implements Core<Entry> {
     /** The volumes of an app, without those to be destroyed. */
     public List<VolumeLocation> volumes(PathId app) {
         return volumes.of(app);
+    }
+
+    /** The volumes that the tasks of this definition get for the {@code VOLUME}s of their images. */
+    public List<VolumeLocation> imageVolumes(RunSpec app) {
+        return ImageVolumes.of(app, volumes.of(app.id()));
+    }
+
+    /** Whether each instance of this definition has data of its own, and is restarted on that data's node. */
+    public boolean isStationary(RunSpec app) {
+        return app.isResident() || volumes.of(app.id()).stream().anyMatch(one -> ImageVolumes.isMounted(app, one));
     }
 
     /** For other look-ups of volumes. */

@@ -24,6 +24,7 @@ import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeNames;
 import io.slipway.scheduler.instance.VolumeTable;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.FoundInstance;
@@ -93,7 +94,7 @@ public final class Adoption {
             Node node = new Node(
                     running.task().agentId(), survivors.agentOf(running.task()).hostname(), Attributes.NONE);
             for (ContainerInfo.Source.Named mount : running.task().namedVolumes()) {
-                Optional<VolumeLocation> old = table.named(mount.name());
+                Optional<VolumeLocation> old = table.named(mount.name()).or(() -> ofImage(builder.core(), mount.id()));
                 if (running.latest().state().terminal()
                         || old.filter(one -> one.persistenceId().equals(mount.id()))
                                 .isPresent()) {
@@ -105,7 +106,9 @@ public final class Adoption {
                                 .map(one -> one.copiedTo(mount.id(), node, List.of(), mount.disk())))
                         .or(() -> VolumeLocation.ofFolder(mount.id(), node, mount.disk(), mount.engine()))
                         .orElse(null);
-                if (now != null) {
+                if (now != null && mount.name().equals(mount.id())) { // the volume of an image has no name
+                    builder.record(new Entry.VolumePut(now));
+                } else if (now != null) {
                     builder.record(
                             new Entry.VolumePut(now.named(Stream.concat(Stream.of(mount.name()), now.names().stream())
                                     .distinct()
@@ -113,6 +116,17 @@ public final class Adoption {
                 }
             }
         }
+    }
+
+    /** The record of the volume that an instance has for its image, given the id of any copy of that. */
+    private static Optional<VolumeLocation> ofImage(SchedulerCore core, String id) {
+        return core.volumeTable()
+                .get(id)
+                .or(() -> VolumeNames.parse(id)
+                        .flatMap(parts -> core.volumeTable().of(parts.app(), parts.index()).stream()
+                                .filter(one -> one.containerPath().equals(parts.containerPath()))
+                                .findFirst()))
+                .filter(one -> one.isOfImage() && one.name() == null);
     }
 
     /** Needs no deployment, because the instances run. One from the backup must not scale them down again. */
@@ -155,7 +169,7 @@ public final class Adoption {
             notes.add(id + " is not in the backup. Its tasks keep running, but are not replaced and get no requests"
                     + " from edge. Deploy it again, or stop them: slipway app remove " + id);
         }
-        dropLostTasks(app.filter(RunSpec::isResident).isPresent(), found, agents);
+        dropLostTasks(app.filter(core::isStationary).isPresent(), found, agents);
         app.ifPresent(this::describe);
     }
 
@@ -172,7 +186,7 @@ public final class Adoption {
         }
         int index = known.map(Instance::index).or(found::index).orElse(0);
         if (adopted.containsKey(index)
-                && app.map(RunSpec::isResident)
+                && app.map(core::isStationary)
                         .orElseGet(() -> !found.run(app).volumes().isEmpty())) {
             notes.add(id + " has two instances with index " + index + ": that on "
                     + found.agent().hostname() + " is stopped, and its volumes stay on the disk.");
@@ -188,6 +202,7 @@ public final class Adoption {
                 ? known.get()
                 : launched(app, found, index);
         for (FromAgent.RunningTask task : found.tasks()) {
+            ImageVolumeReports.record(builder, instance, task.latest());
             if (InstanceMachine.reported(instance, task.latest(), builder.now())
                     instanceof InstanceMachine.Outcome.Changed changed) {
                 instance = changed.instance();

@@ -151,6 +151,7 @@ public final class StatusUpdates {
                         && instance.incarnation() == ref.get().incarnation());
         Result result;
         if (known.isPresent()) {
+            ImageVolumeReports.record(builder, known.get(), status);
             result = currentTask(builder, known.get(), known.get().placed(), status);
         } else {
             unknownTask(builder, ref, status);

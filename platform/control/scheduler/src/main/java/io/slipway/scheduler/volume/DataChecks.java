@@ -33,7 +33,7 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
         List<RunSpec> changed = withData(changes);
         List<RunSpec> earlier = changes.apps().stream()
                 .flatMap(change -> Stream.ofNullable(change.before()))
-                .filter(app -> !wiped.contains(app.id()))
+                .filter(app -> !wiped.contains(app.id()) && hasData(app))
                 .toList();
         Predicate<VolumeLocation> used = used(changes, Set.of());
         List<String> warnings = new ArrayList<>();
@@ -44,6 +44,10 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                 volumes()
                         .atSamePath(before, app)
                         .or(() -> volumes().beside(before, app, earlier, used))
+                        .or(() -> volumes().hiding(before, app))
+                        .or(() -> new DroppedVolumes(new MountedVolumes(core))
+                                .check(before, app, path -> "'scratch: [" + path + "]'"))
+                        .or(() -> volumes().atOrphan(before, app, used))
                         .ifPresent(DataChecks::refuse);
                 volumes().besideOrphan(before, app, used).ifPresent(warnings::add);
                 List<VolumeLocation> named = DataUse.of(app).named().keySet().stream()
@@ -54,10 +58,6 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                 neighbours(app, named).forEach(review::checkVolumesOf);
             }
         }
-        earlier.stream()
-                .filter(DataChecks::hasData)
-                .forEach(before -> after.runSpec(before.id())
-                        .ifPresent(app -> warnings.addAll(volumes().dropped(before, app))));
         return warnings;
     }
 
@@ -66,7 +66,7 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
         List<RunSpec> absent = ids.stream()
                 .sorted()
                 .flatMap(id -> after.runSpec(id).stream())
-                .filter(DataChecks::hasData)
+                .filter(this::hasData)
                 .toList();
         for (RunSpec app : absent.isEmpty() ? List.<RunSpec>of() : withData(changes)) {
             volumes()
@@ -75,19 +75,23 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
         }
     }
 
-    private static List<RunSpec> withData(GroupChanges changes) {
+    /** The new definitions that have data or have had some, and new ones whose image may have a {@code VOLUME}. */
+    private List<RunSpec> withData(GroupChanges changes) {
         return changes.apps().stream()
-                .flatMap(change -> Stream.ofNullable(change.after()))
-                .filter(DataChecks::hasData)
+                .flatMap(change -> Stream.ofNullable(change.after())
+                        .filter(app -> hasData(app)
+                                || (change.before() == null ? !app.images().isEmpty() : hasData(change.before()))))
                 .toList();
     }
 
-    private static boolean hasData(RunSpec app) {
-        return app.isResident() || !DataUse.of(app).equals(DataUse.NONE);
+    private boolean hasData(RunSpec app) {
+        return app.isResident()
+                || !DataUse.of(app).equals(DataUse.NONE)
+                || !core.volumes(app.id()).isEmpty();
     }
 
     private EmptyVolumes volumes() {
-        return new EmptyVolumes(core.volumeTable()::named, core::volumes, core.volumeTable()::kept);
+        return new EmptyVolumes(new MountedVolumes(core));
     }
 
     /** Whether an app, pod or job has a volume after the change. */
@@ -96,7 +100,9 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
                 || Stream.concat(users.definitions(volume).stream(), withData(changes).stream())
                         .filter(app -> !absent.contains(app.id()))
                         .flatMap(app -> after.runSpec(app.id()).stream())
-                        .anyMatch(app -> VolumeUsers.uses(app, volume));
+                        .anyMatch(app -> VolumeUsers.uses(app, volume)
+                                || (volume.app().equals(app.id())
+                                        && new MountedVolumes(core).adopted(app).containsValue(volume)));
     }
 
     /** Those that this request changes are reviewed as changes. */
@@ -115,10 +121,7 @@ public record DataChecks(SchedulerCore core, VolumeUsers users, Group after) {
     }
 
     private void oneNode(RunSpec app, List<VolumeLocation> named) {
-        List<VolumeLocation> all = Stream.concat(
-                        named.stream(),
-                        core.volumes(app.id()).stream()
-                                .filter(own -> app.isResident() && own.index() < app.instances()))
+        List<VolumeLocation> all = Stream.concat(named.stream(), OwnVolumes.needed(core, app))
                 .filter(one -> !one.lost())
                 .toList();
         DataGate.apart(all)

@@ -1,47 +1,51 @@
 package io.slipway.scheduler.volume;
 
+import static io.slipway.scheduler.volume.MountedVolumes.describe;
+import static io.slipway.scheduler.volume.MountedVolumes.isPackage;
+import static io.slipway.scheduler.volume.MountedVolumes.isScratch;
+import static io.slipway.scheduler.volume.MountedVolumes.keeps;
+
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
-import io.slipway.marathonapi.template.MountTemplate;
-import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.volume.MountedVolumes.Mounted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds where a definition would get an empty volume, while the data that it probably means stays behind. Apps, pods
  * and jobs are treated alike. Pure.
- *
- * @param named finds a volume by its full name
- * @param own the volumes of an app's instances
  */
-public record EmptyVolumes(
-        Function<String, Optional<VolumeLocation>> named,
-        Function<PathId, List<VolumeLocation>> own,
-        Supplier<List<VolumeLocation>> all) {
-    /** A mount, with the name that it asks for, and the volume on record that it gets. */
-    private record Mounted(@Nullable String name, Optional<VolumeLocation> volume) {}
+public final class EmptyVolumes {
+    private final MountedVolumes volumes;
+
+    EmptyVolumes(MountedVolumes volumes) {
+        this.volumes = volumes;
+    }
 
     /** Refuses the change of a job as that of an app. Any thread. */
     public static void checkJob(List<VolumeLocation> all, RunSpec before, RunSpec after, List<RunSpec> others) {
-        EmptyVolumes volumes = new EmptyVolumes(
+        MountedVolumes volumes = new MountedVolumes(
                 name -> all.stream().filter(one -> one.names().contains(name)).findFirst(), id -> List.of(), () -> all);
         Predicate<VolumeLocation> used = volume -> Stream.concat(Stream.of(after), others.stream())
                 .anyMatch(user -> volumes.of(user).contains(volume));
-        volumes.atSamePath(Optional.of(before), after)
-                .or(() -> volumes.beside(Optional.of(before), after, List.of(before), used))
+        EmptyVolumes empty = new EmptyVolumes(volumes);
+        empty.atSamePath(Optional.of(before), after)
+                .or(() -> empty.beside(Optional.of(before), after, List.of(before), used))
+                .or(() -> empty.hiding(Optional.of(before), after))
+                .or(() -> new DroppedVolumes(volumes)
+                        .check(Optional.of(before), after, path -> "the label SLIPWAY_SCRATCH=" + path))
                 .ifPresent(why -> {
                     throw DataChecks.refusal(why);
                 });
@@ -49,32 +53,66 @@ public record EmptyVolumes(
 
     /** Why a path that has had data would get an empty volume. */
     Optional<String> atSamePath(Optional<RunSpec> before, RunSpec app) {
-        Map<String, Mounted> now = mounts(app);
+        Map<String, Mounted> now = volumes.mounts(app);
         Map<String, VolumeLocation> had = new TreeMap<>();
-        own.apply(app.id()).forEach(one -> had.put(one.containerPath(), one));
-        before.map(this::mounts)
+        volumes.own().apply(app.id()).stream()
+                .filter(one -> !one.isOfImage())
+                .forEach(one -> had.put(one.containerPath(), one));
+        before.map(volumes::mounts)
                 .orElse(Map.of())
-                .forEach((path, mount) -> mount.volume.ifPresent(volume -> had.put(path, volume)));
+                .forEach((path, mount) -> mount.volume().ifPresent(volume -> had.put(path, volume)));
         DataUse.of(app)
                 .ownNames()
-                .forEach((path, name) -> named.apply(name).ifPresent(volume -> had.put(path, volume)));
+                .forEach((path, name) -> volumes.named().apply(name).ifPresent(volume -> had.put(path, volume)));
         for (String path : now.keySet()) {
             Mounted mount = Objects.requireNonNull(now.get(path));
             VolumeLocation earlier = had.get(path);
+            if (earlier != null && earlier.isOfImage() && isSplit(before, app, mount, earlier)) {
+                return Optional.of(app.id() + " has data at " + path + " in each of its instances, which one named"
+                        + " volume cannot hold. Declare a persistent volume there, or leave it undeclared: the"
+                        + " VOLUME of an image is kept anyway");
+            }
             if (earlier != null
-                    && mount.volume.isEmpty()
-                    && (mount.name != null || earlier.name() != null)
-                    && now.values().stream().noneMatch(other -> other.volume.equals(Optional.of(earlier)))) {
+                    && mount.volume().isEmpty()
+                    && (mount.name() != null || earlier.name() != null)
+                    && now.values().stream().noneMatch(other -> other.volume().equals(Optional.of(earlier)))) {
                 return Optional.of(app.id() + " would have an empty volume at " + path + ", where its data is "
                         + describe(earlier) + ". "
-                        + (mount.name == null
+                        + (mount.name() == null
                                 ? "Mount that with 'named: {name: " + earlier.title() + "}'"
                                 : (earlier.name() == null ? "Keep" : "Correct the name, or keep") + " the data with '"
-                                        + rename(earlier, mount.name)
-                                        + "', or start without it with 'slipway volume create " + mount.name + "'"));
+                                        + volumes.rename(earlier, mount.name())
+                                        + "', or start without it with 'slipway volume create " + mount.name() + "'"));
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether a new name would get the data of only one of several instances. */
+    private boolean isSplit(Optional<RunSpec> before, RunSpec app, Mounted mount, VolumeLocation earlier) {
+        RunSpec last =
+                before.filter(one -> one.instances() > 0 || one.isOnEveryNode()).orElse(app);
+        return mount.name() != null
+                && volumes.named().apply(mount.name()).isEmpty()
+                && (last.instances() > 1 || last.isOnEveryNode())
+                && volumes.own().apply(app.id()).stream()
+                        .anyMatch(other ->
+                                !other.equals(earlier) && other.containerPath().equals(earlier.containerPath()));
+    }
+
+    /** Why a new, empty volume would hide a folder of one that has data. */
+    Optional<String> hiding(Optional<RunSpec> before, RunSpec app) {
+        Map<String, Mounted> had = before.map(volumes::mounts).orElse(Map.of());
+        return volumes.fresh(before, app).entrySet().stream()
+                .flatMap(empty -> had.entrySet().stream()
+                        .filter(outer ->
+                                empty.getKey().startsWith(outer.getKey() + "/") && !isScratch(app, empty.getKey()))
+                        .flatMap(outer -> outer.getValue().volume().stream())
+                        .map(outer -> app.id() + " would have an empty volume at " + empty.getKey()
+                                + ", which hides what " + describe(outer) + " has there. Create a named volume"
+                                + " first, with 'slipway volume create NAME' or with '--from FILE' for that data,"
+                                + " and mount that"))
+                .findFirst();
     }
 
     /**
@@ -85,12 +123,19 @@ public record EmptyVolumes(
      */
     Optional<String> beside(
             Optional<RunSpec> before, RunSpec app, List<RunSpec> earlier, Predicate<VolumeLocation> used) {
-        for (Map.Entry<String, Mounted> empty : fresh(before, app).entrySet()) {
+        Map<String, Mounted> fresh = volumes.fresh(before, app);
+        if (before.isEmpty()) {
+            earlier.forEach(old ->
+                    inherited(old, app).forEach(path -> fresh.put(path, new Mounted(null, Optional.empty()))));
+        }
+        for (Map.Entry<String, Mounted> empty : fresh.entrySet()) {
             for (RunSpec old : earlier) {
-                for (Map.Entry<String, Mounted> had : mounts(old).entrySet()) {
+                for (Map.Entry<String, Mounted> had : volumes.mounts(old).entrySet()) {
                     VolumeLocation left =
-                            had.getValue().volume.filter(used.negate()).orElse(null);
-                    if (left != null && isNear(old.id(), app.id(), had.getKey().equals(empty.getKey()))) {
+                            had.getValue().volume().filter(used.negate()).orElse(null);
+                    if (left != null
+                            && !isScratch(app, had.getKey())
+                            && isNear(old.id(), app.id(), had.getKey().equals(empty.getKey()))) {
                         return Optional.of(app.id() + " would start with an empty volume at " + empty.getKey()
                                 + ", while " + describe(left) + " stays behind. " + remedy(old, left, app, empty));
                     }
@@ -100,11 +145,52 @@ public record EmptyVolumes(
         return Optional.empty();
     }
 
-    /** The same as a warning about an app that was removed earlier, whose data may really be meant to stay. */
+    /** The paths at which a new app would get empty volumes for the same image that an old one has data for. */
+    private Stream<String> inherited(RunSpec old, RunSpec app) {
+        Set<String> images = old.images().stream().map(EmptyVolumes::repository).collect(Collectors.toSet());
+        if (app.images().stream().map(EmptyVolumes::repository).noneMatch(images::contains)) {
+            return Stream.empty();
+        }
+        Set<String> mounted = volumes.mounts(app).keySet();
+        return volumes.mounts(old).entrySet().stream()
+                .filter(had -> had.getValue()
+                        .volume()
+                        .filter(VolumeLocation::isOfImage)
+                        .isPresent())
+                .map(Map.Entry::getKey)
+                .filter(path -> !mounted.contains(path) && keeps(app, path));
+    }
+
+    private static String repository(String image) {
+        return image.replaceFirst("@.*", "").replaceFirst(":[^/]*$", "");
+    }
+
+    /**
+     * Why a new, empty volume would have the path of one that an app nearby has left, as when that is renamed in two
+     * steps. A person who has given that volume a name knows of it. Packages have equal paths without being related.
+     */
+    Optional<String> atOrphan(Optional<RunSpec> before, RunSpec app, Predicate<VolumeLocation> used) {
+        return volumes.fresh(before, app).keySet().stream()
+                .filter(any -> !isPackage(app))
+                .flatMap(path -> volumes.all().get().stream()
+                        .filter(one -> one.name() == null && wasAt(one, app.id(), path) && !used.test(one))
+                        .map(left -> app.id() + " would start with an empty volume at " + path + ", while "
+                                + describe(left) + " still exists. To keep the data, run '"
+                                + volumes.rename(left, "NAME")
+                                + "' and mount it as 'volumes: [\"NAME:" + path + "\"]'. To start without it,"
+                                + " only give it that name, or delete it with 'slipway volume remove'"))
+                .findFirst();
+    }
+
+    /** A warning about the other orphans that a new volume may be meant to be. Nothing records where those were. */
     Optional<String> besideOrphan(Optional<RunSpec> before, RunSpec app, Predicate<VolumeLocation> used) {
-        return fresh(before, app).keySet().stream()
-                .flatMap(path -> all.get().stream()
-                        .filter(one -> mayHaveBeenAt(one, app.id(), path) && !used.test(one))
+        return volumes.fresh(before, app).keySet().stream()
+                .flatMap(path -> volumes.all().get().stream()
+                        .filter(one -> one.index() < 0
+                                ? one.name() != null
+                                        && one.app().equals(app.id().parent())
+                                : wasAt(one, app.id(), path))
+                        .filter(used.negate())
                         .map(left -> app.id() + " starts with an empty volume at " + path + ", and "
                                 + describe(left)
                                 + " still exists; 'slipway volume list --orphans' shows it, and"
@@ -112,24 +198,8 @@ public record EmptyVolumes(
                 .findFirst();
     }
 
-    /** Nothing records where a named volume was mounted. */
-    private static boolean mayHaveBeenAt(VolumeLocation volume, PathId app, String path) {
-        return volume.index() >= 0
-                ? volume.containerPath().equals(path) && isNear(volume.app(), app, true)
-                : volume.name() != null && volume.app().equals(app.parent());
-    }
-
-    /** The warnings for the paths at which an app goes on without the volume that it had. */
-    List<String> dropped(RunSpec before, RunSpec app) {
-        Map<String, Mounted> had = mounts(before);
-        had.keySet().removeAll(mounts(app).keySet());
-        List<VolumeLocation> kept = of(app);
-        return had.entrySet().stream()
-                .flatMap(mount -> mount.getValue().volume.stream()
-                        .filter(volume -> !kept.contains(volume))
-                        .map(volume -> app.id() + " no longer has a volume at " + mount.getKey()
-                                + ", so what it writes there ends with each task; " + describe(volume) + " is kept"))
-                .toList();
+    private static boolean wasAt(VolumeLocation volume, PathId app, String path) {
+        return volume.index() >= 0 && MountedVolumes.path(volume).equals(path) && isNear(volume.app(), app, true);
     }
 
     /** In one group; or moved within a team, with its name and its path. */
@@ -143,7 +213,7 @@ public record EmptyVolumes(
     }
 
     private String remedy(RunSpec old, VolumeLocation left, RunSpec app, Map.Entry<String, Mounted> empty) {
-        String wanted = empty.getValue().name;
+        String wanted = empty.getValue().name();
         String creatable = wanted != null ? wanted : DataUse.of(app).ownNames().get(empty.getKey());
         String name = Objects.requireNonNullElse(
                 creatable,
@@ -162,7 +232,7 @@ public record EmptyVolumes(
                     + Objects.requireNonNullElse(left.name(), old.id().toString())
                     + " data.tar.gz' and 'slipway volume create " + own + " --from data.tar.gz'");
         } else if (!name.equals(left.name())) {
-            steps.add("run '" + rename(left, name) + "'");
+            steps.add("run '" + volumes.rename(left, name) + "'");
         }
         if (!old.id().equals(app.id())) {
             steps.add("run " + removal);
@@ -171,77 +241,11 @@ public record EmptyVolumes(
             steps.add("mount it as 'volumes: [\"" + NamedVolume.shortName(name) + ":" + empty.getKey()
                     + "\"]' in place of the new volume");
         }
-        boolean replicas = own.apply(old.id()).stream().anyMatch(one -> one.index() > 0);
+        boolean replicas = volumes.own().apply(old.id()).stream().anyMatch(one -> one.index() > 0);
         return "To keep the data, " + (replicas ? "keep the id " + old.id() : String.join(", then ", steps))
-                + ". To start without it, first run "
-                + (creatable != null ? "'slipway volume create " + creatable + "'" : "only " + removal);
-    }
-
-    private static String describe(VolumeLocation volume) {
-        return volume.name() != null || volume.index() < 0
-                ? volume.title()
-                : "the volume " + volume.containerPath() + " of " + volume.app();
-    }
-
-    private String rename(VolumeLocation volume, String name) {
-        boolean byApp = volume.name() == null && volume.index() >= 0;
-        String which = !byApp
-                ? volume.title()
-                : volume.app()
-                        + (own.apply(volume.app()).size() == 1
-                                ? ""
-                                : " --instance " + volume.index() + " --path " + volume.containerPath());
-        return "slipway volume name " + which + " " + name;
-    }
-
-    /** The mounts that get no volume on record, and that the app did not wait for already. */
-    private Map<String, Mounted> fresh(Optional<RunSpec> before, RunSpec app) {
-        Map<String, Mounted> had = before.map(this::mounts).orElse(Map.of());
-        Map<String, Mounted> fresh = mounts(app);
-        fresh.entrySet()
-                .removeIf(mount ->
-                        mount.getValue().volume.isPresent() || mount.getValue().equals(had.get(mount.getKey())));
-        return fresh;
-    }
-
-    private List<VolumeLocation> of(RunSpec spec) {
-        return mounts(spec).values().stream()
-                .flatMap(mount -> mount.volume.stream())
-                .toList();
-    }
-
-    private Map<String, Mounted> mounts(RunSpec app) {
-        Map<String, Mounted> found = new TreeMap<>();
-        for (MountTemplate mount : TaskTemplate.of(app).containers().stream()
-                .flatMap(one -> one.mounts().stream())
-                .toList()) {
-            if (mount.source() instanceof MountTemplate.Named volume) {
-                String name =
-                        NamedVolume.fullName(app.id().parent(), volume.volume().name());
-                found.put(mount.path(), new Mounted(name, named.apply(name)));
-            } else if (mount.source() instanceof MountTemplate.External external
-                    && DataUse.of(app).engineVolumes().contains(external.name())) {
-                found.put(
-                        mount.path(),
-                        new Mounted(
-                                null,
-                                all.get().stream()
-                                        .filter(one -> external.name().equals(one.engine()))
-                                        .findFirst()));
-            } else if (mount.source() instanceof MountTemplate.Persistent) {
-                found.put(mount.path(), ofInstance(app, mount.path()));
-            } else if (mount.source() instanceof MountTemplate.Shared ofPod && ofPod.persistent()) {
-                found.put(mount.path(), ofInstance(app, ofPod.name()));
-            }
-        }
-        return found;
-    }
-
-    private Mounted ofInstance(RunSpec app, String path) {
-        return new Mounted(
-                null,
-                own.apply(app.id()).stream()
-                        .filter(one -> one.containerPath().equals(path))
-                        .findFirst());
+                + ". To start without it, "
+                + (creatable != null
+                        ? "first run 'slipway volume create " + creatable + "'"
+                        : "first run " + removal + " and give the old volume a name, or remove it with --wipe");
     }
 }

@@ -74,6 +74,13 @@ final class FoundData {
                 put(own.named(List.of(name)));
             }
         }
+        if (!use.named().isEmpty()) {
+            new MountedVolumes(core).adopted(app).forEach((name, volume) -> {
+                if (changed.values().stream().noneMatch(other -> name.equals(other.name()))) {
+                    put(volume.named(List.of(name)));
+                }
+            });
+        }
         use.named()
                 .forEach((name, size) -> core.volumeTable()
                         .named(name)

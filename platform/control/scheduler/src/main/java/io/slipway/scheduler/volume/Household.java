@@ -57,7 +57,7 @@ public record Household(Map<String, VolumeLocation> volumes, Map<String, Long> m
             if (volume.index() != VolumeLocation.NO_INSTANCE) {
                 core.volumeTable().of(volume.app(), volume.index()).forEach(this::add);
                 core.runSpec(volume.app())
-                        .filter(app -> app.isResident()
+                        .filter(app -> core.isStationary(app)
                                 && (!DataUse.of(app).named().isEmpty()
                                         || (volume.name() != null && app.instances() <= 1)))
                         .ifPresent(this::add);
@@ -75,11 +75,7 @@ public record Household(Map<String, VolumeLocation> volumes, Map<String, Long> m
                         found.missing.merge(name, size, Math::max);
                         addUsers(name);
                     }));
-            if (user.isResident()) {
-                core.volumes(user.id()).stream()
-                        .filter(own -> own.index() < user.instances())
-                        .forEach(this::add);
-            }
+            OwnVolumes.needed(core, user).forEach(this::add);
         }
 
         private void addUsers(String name) {

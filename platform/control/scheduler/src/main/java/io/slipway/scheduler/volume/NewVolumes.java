@@ -77,11 +77,21 @@ record NewVolumes(DecisionBuilder builder, NodeChoice nodes, Ids ids) {
                 .map(Node::of)
                 .toList();
         NodeChoice choice = anchor.isPresent() ? nodes.besideData() : nodes;
-        try {
-            return choice.forUsers(household.users(), disk, among, true);
-        } catch (ApiError full) {
-            return choice.forUsers(household.users(), disk, among, false);
+        // Where a user runs, the next image can be pulled before that user stops.
+        List<Node> occupied = among.stream()
+                .filter(node -> household.users().stream()
+                        .flatMap(user -> builder.core().instances(user.id()).stream())
+                        .anyMatch(
+                                one -> one.isActive() && one.placed().agentId().equals(node.agentId())))
+                .toList();
+        for (List<Node> candidates : List.of(occupied, among)) {
+            try {
+                return choice.forUsers(household.users(), disk, candidates, true);
+            } catch (ApiError full) {
+                // the last attempt has the reasons of all nodes
+            }
         }
+        return choice.forUsers(household.users(), disk, among, false);
     }
 
     /** In the folders that Lima shares with its machine, the {@code chown} of a database's image can fail. */

@@ -201,7 +201,7 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
 
     private boolean hasOwner(VolumeLocation volume) {
         return volume.index() != VolumeLocation.NO_INSTANCE
-                && core.runSpec(volume.app()).filter(RunSpec::isResident).isPresent();
+                && core.runSpec(volume.app()).filter(core::isStationary).isPresent();
     }
 
     private Relocation forInstance(VolumeLocation volume, List<Node> among) {
