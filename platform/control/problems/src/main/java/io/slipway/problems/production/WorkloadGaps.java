@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
@@ -18,9 +17,6 @@ import java.util.stream.Stream;
 /** Finds the gaps of single apps, pods, packages and volumes. Pure. */
 final class WorkloadGaps {
     static final String READ_BACK = "slipway backup read-back";
-
-    /** Packages whose nodes have copies of each other's data. They warn themselves of data with one replica. */
-    private static final Set<String> REPLICATED = Set.of("cassandra", "kafka", "postgresql");
 
     /** The packages that can run without a login, with the options that give them one. The first is advised. */
     private static final Map<String, List<String>> LOGINS = Map.of(
@@ -52,7 +48,7 @@ final class WorkloadGaps {
     private static Optional<Gap> ofData(ClusterFacts facts, Data data, Optional<RunSpec> spec) {
         String app = data.app();
         String kind = "unprotected-data";
-        String cause = "its data has neither a replica nor a backup";
+        String cause = "its data has no backup";
         Gap gap = switch (data.protection()) {
             case READ_BACK -> null;
             case UNREAD -> Gap.of("backup-unread", app, "its backup was never read back", READ_BACK);
@@ -78,10 +74,8 @@ final class WorkloadGaps {
                         cause,
                         facts.backups().volumes() ? "slipway backup run" : ClusterGaps.schedule(facts) + " --volumes");
         };
-        boolean copied = data.ownBackups()
-                || spec.filter(one -> REPLICATED.contains(packageOf(one)) && one.instances() > 1)
-                        .isPresent();
-        return Optional.ofNullable(gap).filter(one -> !copied || !one.kind().equals(kind));
+        return Optional.ofNullable(gap)
+                .filter(one -> !data.ownBackups() || !one.kind().equals(kind));
     }
 
     /** Stopped apps have none. The apps of one package or top-level path share theirs. */

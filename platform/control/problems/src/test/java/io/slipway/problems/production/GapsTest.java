@@ -81,7 +81,7 @@ class GapsTest {
     }
 
     @Test
-    void dataNeedsABackupOrAPackageThatReplicatesIt() {
+    void dataNeedsABackupOnAnyNumberOfNodes() {
         app("/shop/files", 3, "");
         install("postgresql", "/shop/one", 1, "{}");
         install("postgresql", "/shop/three", 3, "{}");
@@ -97,6 +97,7 @@ class GapsTest {
                         "unprotected-data:/shop/files",
                         "unprotected-data:/shop/nfs",
                         "unprotected-data:/shop/one",
+                        "unprotected-data:/shop/three",
                         "backup-unread:/shop/uploads");
     }
 
