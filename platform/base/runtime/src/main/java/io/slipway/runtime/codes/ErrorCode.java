@@ -13,6 +13,7 @@ public enum ErrorCode implements Code {
     METHOD_NOT_ALLOWED(405),
     CONFLICT(409),
     LOCKED(409),
+    DELETES_DATA(409),
     CHANGED(412),
     EXISTS(412),
     TOO_LARGE(413),

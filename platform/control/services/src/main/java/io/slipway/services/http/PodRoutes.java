@@ -59,6 +59,16 @@ final class PodRoutes {
         return engine.gates().inSync(service.state(), host).thenApply(PodRoutes::answer);
     }
 
+    /** Whether other nodes have all data of this one, which need not run or exist any more. */
+    CompletionStage<HttpResponse> copies(Service service, String index) {
+        return service.spec()
+                .instance(service.spec().pod() + "-" + index)
+                .<CompletionStage<HttpResponse>>map(instance -> engine.deletions()
+                        .onlyCopy(service.state(), instance)
+                        .thenApply(doubt -> answer(doubt.stream().toList())))
+                .orElseGet(() -> ServicesApi.done(ServicesApi.notFound()));
+    }
+
     private static HttpResponse answer(List<String> obstacles) {
         return ServicesApi.json(
                 200, Json.object().put("yes", obstacles.isEmpty()).set("reasons", Json.texts(obstacles)));

@@ -88,6 +88,7 @@ public final class ServicesApi implements HttpHandler {
         get("/pod/status", (service, at) -> pods.all(service));
         get("/pod/{pod}/status", (service, at) -> pods.one(service, at.get("pod")));
         get("/pod/{pod}/info", (service, at) -> pods.info(service, at.get("pod")));
+        get("/instances/{index}/copies", (service, at) -> pods.copies(service, at.get("index")));
         for (String plan : List.of(ServiceSpec.RESTART, ServiceSpec.REPLACE)) {
             on("POST", "/pod/{pod}/" + plan, (service, at, request) -> pods.start(service, plan, at.get("pod")));
         }

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>Pending to Started: its phase has its turn, and for a restart or replacement all other nodes are healthy and
- *       the node itself says that it may stop. The task to end is recorded, so it is never ended twice.
+ *       the node itself says that it may stop. A replacement also needs {@link Copies}. The task to end
+ *       is recorded, so it is never ended twice.
  *   <li>Pending to Started in the plan {@code update}: the node runs the present definition, so no task is ended.
  *   <li>Pending to Complete: the node says that it needs no restart, or the app has no such instance any more. After a
  *       scale-in, the surplus nodes leave before any other is restarted.
@@ -215,7 +216,26 @@ public final class PlanMachine {
                 return Optional.of(step.ended(State.COMPLETE, answer.reason(), now));
             }
         }
-        return onceItMayStop(node, stillPending(step, phase), step.started(node.index(), node.task(), now));
+        StepRun started = step.started(node.index(), node.task(), now);
+        return step.work().kind() == Work.Kind.REPLACE && !hasCopies(step)
+                ? Optional.empty()
+                : onceItMayStop(node, stillPending(step, phase), started);
+    }
+
+    /** They were there when the plan started, which can be long ago. */
+    private boolean hasCopies(StepRun step) {
+        Copies copies = new Copies(state, step.instance());
+        if (!copies.areRequired(parameters)) {
+            return true;
+        }
+        Optional<Reply> reply = copies.witness()
+                .map(other -> other.ports().containsKey(PORT)
+                        ? reply(other, Copies.QUESTION, copies.query())
+                        : Optional.of(Reply.noCondition()))
+                .orElseGet(() -> Optional.of(copies.unasked()));
+        Optional<String> doubt = reply.flatMap(Copies::doubt);
+        doubt.ifPresent(reason -> delayed(step, "it may have the only copy of data: " + reason));
+        return reply.isPresent() && doubt.isEmpty();
     }
 
     /** Whether it is a restart after this run has given up a node, which a returning agent does not undo. */

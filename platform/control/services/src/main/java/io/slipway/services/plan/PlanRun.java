@@ -52,6 +52,7 @@ public record PlanRun(
     public Map<String, String> operationParameters() {
         Map<String, String> values = new TreeMap<>(parameters);
         values.remove(Planner.ONLY_LOST);
+        values.remove(Planner.DELETE_DATA);
         return values;
     }
 

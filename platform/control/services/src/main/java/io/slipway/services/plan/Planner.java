@@ -30,6 +30,9 @@ public final class Planner {
      */
     public static final String ONLY_LOST = "only_lost";
 
+    /** The parameter by which a user accepts that a plan deletes the only copy of data. */
+    public static final String DELETE_DATA = "delete_data";
+
     private Planner() {}
 
     /**

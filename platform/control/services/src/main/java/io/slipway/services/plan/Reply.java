@@ -48,13 +48,25 @@ public sealed interface Reply {
 
     /** The texts of a report {@code {"warnings":["..."]}}; empty if the node has given none. */
     default Optional<List<String>> warnings() {
+        return texts("warnings");
+    }
+
+    /** A list of texts in a report; empty if the node has given no report. */
+    default Optional<List<String>> texts(String field) {
         return this instanceof Answer answer && answer.yes() && !answer.reason().isEmpty()
                 ? Optional.of(Json.parse(answer.reason())
-                        .path("warnings")
+                        .path(field)
                         .valueStream()
                         .map(JsonNode::asText)
                         .toList())
                 : Optional.empty();
+    }
+
+    /** Whether that report says that data is lost. */
+    default boolean isCritical() {
+        return this instanceof Answer answer
+                && warnings().isPresent()
+                && Json.parse(answer.reason()).path("critical").asBoolean();
     }
 
     /** A plan that a service needs, with the values for it. */

@@ -8,7 +8,6 @@ import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.services.plan.LostNodes;
 import io.slipway.services.plan.Planner;
-import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.time.Instant;
@@ -18,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +26,9 @@ import org.jspecify.annotations.Nullable;
  * and on its event loop; costs nothing while all instances of these services have endpoints.
  */
 final class LostNodeWatch {
-    private static final String QUESTION = "may-replace";
     private static final long PERIOD_NANOS = 5_000_000_000L;
 
     private final PlanEngine engine;
-
-    private final NodeCalls nodes;
     private final EventLog events;
     private final EndpointFeed apps;
     private final Function<String, Optional<Instant>> lastStart;
@@ -50,14 +44,8 @@ final class LostNodeWatch {
 
     /** @param lastStart when a node of an app was last replaced */
     LostNodeWatch(
-            PlanEngine engine,
-            NodeCalls nodes,
-            EventLog events,
-            EndpointFeed apps,
-            Function<String, Optional<Instant>> lastStart) {
+            PlanEngine engine, EventLog events, EndpointFeed apps, Function<String, Optional<Instant>> lastStart) {
         this.engine = engine;
-
-        this.nodes = nodes;
         this.events = events;
         this.apps = apps;
         this.lastStart = lastStart;
@@ -161,39 +149,19 @@ final class LostNodeWatch {
         }
     }
 
-    /** Replaces the node if another one says that its data has copies elsewhere. */
+    /** The plan is refused unless another node says that the data has copies elsewhere. */
     private void replace(ServiceState state, int instance) {
-        ServiceState.Node asked = state.nodes().stream()
-                .filter(ServiceState.Node::healthy)
-                .findFirst()
-                .orElseThrow();
-        Consumer<String> refused = reason -> note(state, instance, "it is not replaced: " + reason);
-        CompletableFuture<Reply> reply = asked.ports().containsKey(io.slipway.services.plan.PlanMachine.PORT)
-                ? nodes.ask(state, asked, QUESTION, "node=" + instance)
-                : CompletableFuture.completedFuture(Reply.noCondition());
+        String node = ServiceSpec.forUpdate(state.app(), state.labels()).nodeName(instance);
+        Map<String, String> parameters = Map.of(Planner.POD, node, Planner.ONLY_LOST, "true");
         Instant began = leadingSince;
-        engine.onLoop(reply, (answer, failure) -> {
-            if (!began.equals(leadingSince)) {
-                return;
-            }
-            if (answer instanceof Reply.Answer given && given.yes()) {
-                String node = ServiceSpec.forUpdate(state.app(), state.labels()).nodeName(instance);
-                Map<String, String> parameters = Map.of(Planner.POD, node, Planner.ONLY_LOST, "true");
-                engine.onLoop(engine.start(state, ServiceSpec.REPLACE, parameters), (view, refusal) -> {
-                    if (refusal == null) {
-                        note(
-                                state,
-                                instance,
-                                "its agent did not return, so the plan 'replace' gives up its data there");
-                    } else {
-                        refused.accept(PlanEngine.message(refusal));
-                    }
-                });
-            } else {
-                refused.accept(
-                        answer instanceof Reply.Answer given
-                                ? given.reason()
-                                : "cannot ask another node whether its data has copies: " + answer);
+        engine.onLoop(engine.start(state, ServiceSpec.REPLACE, parameters), (view, refusal) -> {
+            if (began.equals(leadingSince)) {
+                note(
+                        state,
+                        instance,
+                        refusal == null
+                                ? "its agent did not return, so the plan 'replace' gives up its data there"
+                                : "it is not replaced: " + PlanEngine.message(refusal));
             }
         });
     }

@@ -69,6 +69,7 @@ public final class PlanEngine {
     private final WarningWatch warnings;
     private final NodePauses pauses;
     private final HostGates gates;
+    private final DeletionGate deletions;
     /** Why updates do not start, by app. */
     private final Map<String, String> obstacles = new HashMap<>();
 
@@ -91,12 +92,9 @@ public final class PlanEngine {
         this.changed = new ChangedServices(apps);
         this.pauses = new NodePauses(scheduler, nodes, events);
         this.gates = new HostGates(nodes);
+        this.deletions = new DeletionGate(nodes);
         this.lost = new LostNodeWatch(
-                this,
-                nodes,
-                events,
-                apps,
-                app -> core.find(app, ServiceSpec.REPLACE).map(PlanRun::startedAt));
+                this, events, apps, app -> core.find(app, ServiceSpec.REPLACE).map(PlanRun::startedAt));
         this.warnings = new WarningWatch(
                 this,
                 apps,
@@ -128,6 +126,11 @@ public final class PlanEngine {
         return gates;
     }
 
+    /** Asks services what they would lose. */
+    public DeletionGate deletions() {
+        return deletions;
+    }
+
     /** The present state of a service; empty if there is no such app. */
     public CompletableFuture<Optional<ServiceState>> state(String app) {
         return scheduler
@@ -142,16 +145,24 @@ public final class PlanEngine {
      */
     public CompletableFuture<PlanView> start(ServiceState state, String plan, Map<String, String> parameters) {
         String id = ids.uuid().toString();
-        CompletableFuture<PlanRun> created = shell.submit((plans, now) -> {
-            ServiceSpec spec = ServiceSpec.of(state.app(), state.labels());
-            PlanRun run = Planner.create(id, plan, spec, state, parameters, now);
+        Function<Instant, PlanRun> planned =
+                now -> Planner.create(id, plan, ServiceSpec.of(state.app(), state.labels()), state, parameters, now);
+        return CompletableFuture.completedFuture(Instant.EPOCH)
+                .thenApply(planned)
+                .thenCompose(run -> deletions.check(state, run))
+                .thenCompose(_ -> record(state, planned))
+                .thenApplyAsync(this::started, loop);
+    }
+
+    private CompletableFuture<PlanRun> record(ServiceState state, Function<Instant, PlanRun> planned) {
+        return shell.submit((plans, now) -> {
+            PlanRun run = planned.apply(now);
             if (run.isUpdate() && run.deployment().isEmpty()) {
                 throw Planner.nothingToUpdate(state);
             }
             plans.conflict(run).ifPresent(PlanEngine::refuse);
             return new Decision<>(List.of(run), List.of(), run);
         });
-        return created.thenApplyAsync(this::started, loop);
     }
 
     /** Starts the updates that deployments wait for. */

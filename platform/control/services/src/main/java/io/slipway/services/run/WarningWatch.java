@@ -86,11 +86,11 @@ final class WarningWatch {
         CompletableFuture<Report> asked = engine.state(app)
                 .thenApply(Optional::orElseThrow)
                 .thenCompose(state -> engine.report(state, "warnings", "")
-                        .thenApply(reply -> new Report(state, reply.warnings(), reply.duePlan())));
+                        .thenApply(reply -> new Report(state, reply.warnings(), reply.isCritical(), reply.duePlan())));
         engine.onLoop(asked, (report, failure) -> {
             asking.remove(app);
             if (failure == null) {
-                report.warnings().ifPresent(all -> note(app, String.join("; ", all)));
+                report.warnings().ifPresent(all -> note(app, String.join("; ", all), report.critical()));
                 report.plan()
                         .filter(plan -> idle && !ranRecently(app, plan.name(), now))
                         .ifPresent(plan -> start(report.state(), plan));
@@ -98,7 +98,8 @@ final class WarningWatch {
         });
     }
 
-    private record Report(ServiceState state, Optional<List<String>> warnings, Optional<Reply.DuePlan> plan) {}
+    private record Report(
+            ServiceState state, Optional<List<String>> warnings, boolean critical, Optional<Reply.DuePlan> plan) {}
 
     private boolean ranRecently(String app, String plan, Instant now) {
         return runs.apply(app).stream()
@@ -113,7 +114,7 @@ final class WarningWatch {
         }
     }
 
-    private void note(String app, String cause) {
+    private void note(String app, String cause, boolean critical) {
         if (cause.isEmpty()) {
             problems.remove(app);
         } else {
@@ -122,6 +123,7 @@ final class WarningWatch {
             problems.put(
                     app,
                     Problem.warning("service-warning", app, line, "slipway service " + app.substring(1) + " nodes")
+                            .criticalIf(critical)
                             .withPath(app));
         }
     }

@@ -359,4 +359,68 @@ class ServicesApiTest {
         assertThat(gate("may-stop")).contains("3 of its nodes share the host");
         assertThat(gate("may-stop?allow_unavailable=true")).contains("\"yes\":true");
     }
+
+    private void assertRefused(String path, String body, String loss) {
+        HttpResponse.Full response = send("POST", path, body);
+        assertThat(response.status()).as(response.text()).isEqualTo(409);
+        assertThat(response.text()).contains(loss, "delete_data=true", "\"code\":\"deletes-data\"");
+    }
+
+    @Test
+    void replacesTheOnlyCopyOfDataOnlyIfTheLossIsAccepted() {
+        service.onlyCopies.put(1, "orders-3 has no other replica");
+        service.lost.put(1, time.now());
+        assertThat(get("/services/db/v1/instances/0/copies", 200)).hasToString("{\"yes\":true,\"reasons\":[]}");
+        assertThat(get("/services/db/v1/instances/1/copies", 200))
+                .hasToString("{\"yes\":false,\"reasons\":[\"orders-3 has no other replica\"]}");
+
+        assertRefused("/services/db/v1/pod/db-1/replace", "", "orders-3 has no other replica");
+        assertRefused(PLANS + "/replace/start", "{\"pod\":\"db-1\",\"delete_data\":false}", "db-1 may have");
+        time.advance(Duration.ofMinutes(5));
+        assertThat(service.wiped).isEmpty();
+
+        send("POST", PLANS + "/replace/start", "{\"pod\":\"db-1\",\"delete_data\":true}");
+        time.advance(Duration.ofMinutes(5));
+        assertThat(service.wiped).containsExactly("db.instance-1._app.0");
+    }
+
+    @Test
+    void nodesThatCannotBeAskedCountAsNoCopy() {
+        service.lost.put(0, time.now());
+        service.lost.put(2, time.now());
+        assertRefused("/services/db/v1/pod/db-1/replace", "", "no other node is healthy");
+    }
+
+    @Test
+    void aReplacementThatHasWaitedLooksForCopiesAgain() {
+        service.obstacles.put(1, "it is busy");
+        assertThat(send("POST", "/services/db/v1/pod/db-1/replace", "").status())
+                .isEqualTo(200);
+        service.onlyCopies.put(1, "orders-3 has no other replica");
+        time.advance(Duration.ofMinutes(1));
+        service.obstacles.clear();
+        time.advance(Duration.ofMinutes(5));
+        assertThat(service.wiped).isEmpty();
+        assertThat(get(PLANS + "/replace", 202).toString()).contains("only copy of data: orders-3");
+
+        service.onlyCopies.clear();
+        time.advance(Duration.ofMinutes(5));
+        assertThat(service.wiped).hasSize(1);
+    }
+
+    @Test
+    void settingsThatDeleteDataNeedConsent() {
+        service.label = service.label.replace("clean\"", "configure\"");
+        String start = PLANS + "/configure/start";
+        service.deletions = "{\"deletes\":[\"7 records of the topic a\"]}";
+        assertRefused(start, "{}", "these settings delete 7 records of the topic a");
+        service.deletions = "the broker does not answer";
+        assertRefused(start, "{}", "cannot find out what these settings delete: the broker does not answer");
+        assertThat(service.operations).isEmpty();
+
+        assertThat(send("POST", start, "{\"delete_data\":true}").status()).isEqualTo(200);
+        time.advance(Duration.ofMinutes(1));
+        service.deletions = "{\"deletes\":[]}";
+        assertThat(send("POST", start, "{}").status()).isEqualTo(200);
+    }
 }

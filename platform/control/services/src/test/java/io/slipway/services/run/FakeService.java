@@ -53,6 +53,8 @@ public final class FakeService implements SchedulerView {
     public final EndpointPublisher apps = new EndpointPublisher();
     public String label = "";
     public String warnings = "";
+    /** The report of what settings delete. */
+    public String deletions = "{\"deletes\":[]}";
     /** Since when the agents of nodes are unreachable. */
     public final Map<Integer, Instant> lost = new HashMap<>();
 
@@ -285,6 +287,9 @@ public final class FakeService implements SchedulerView {
         String path = request.path();
         if (path.equals("/questions/show-warnings")) {
             return json(200, Json.object().put("yes", true).put("reason", warnings));
+        }
+        if (path.equals("/questions/show-deletions")) {
+            return json(200, Json.object().put("yes", deletions.startsWith("{")).put("reason", deletions));
         }
         if (path.equals("/questions/may-replace")) {
             String reason = onlyCopies.getOrDefault(

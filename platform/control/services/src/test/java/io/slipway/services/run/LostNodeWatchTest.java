@@ -91,7 +91,8 @@ class LostNodeWatchTest {
         lose(1);
         time.advance(Duration.ofHours(3));
         assertThat(service.killed).isEmpty();
-        assertThat(reasons()).containsEntry(1, "it is not replaced: orders-3 has no other replica");
+        assertThat(reasons().get(1))
+                .startsWith("it is not replaced: db-1 may have the only copy of data: orders-3 has no other replica");
         assertThat(events.stream().filter(event -> event.contains("orders-3")))
                 .as("logged once")
                 .hasSize(1);

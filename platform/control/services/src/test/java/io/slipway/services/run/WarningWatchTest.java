@@ -88,4 +88,13 @@ class WarningWatchTest {
                 .isFalse();
         assertThat(WarningWatch.isWatched(Map.of("DCOS_PACKAGE_NAME", "edge"))).isFalse();
     }
+
+    @Test
+    void aServiceCanSayThatItsProblemIsCritical() {
+        log.start();
+        after(true, FAILED);
+        assertThat(engine.health().problems()).singleElement().matches(one -> !one.isCritical());
+        after(true, "{\"critical\":true,\"warnings\":[\"rows are lost\"]}");
+        assertThat(engine.health().problems()).singleElement().matches(one -> one.isCritical());
+    }
 }
