@@ -137,6 +137,15 @@ record ClusterState(
                 .toList();
     }
 
+    /** @param healthy whether the node hands over to a replica when it stops */
+    Optional<String> whyIrreplaceable(String name, boolean healthy) {
+        if (!requirePrimary().name.equals(name) || (healthy && !successors().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                name + (healthy ? " is the primary, and no replica has all commits" : " is still the primary"));
+    }
+
     /** @param othersPending whether a plan restarts other nodes later */
     Optional<String> whyNeeded(String name, int voters, boolean othersPending) {
         if (voters <= 1) {

@@ -192,10 +192,10 @@ public final class PostgresNode {
                 "in-sync",
                 (values, progress) -> unless(problem.get().or(() -> upkeep.whyBehind(role.fresh()))),
                 "may-replace",
-                (values, progress) ->
-                        unless(Optional.of(role.fresh().requirePrimary().name())
-                                .filter(NodeSettings.nameOf(Integer.parseInt(values.getOrDefault("node", "")))::equals)
-                                .map(name -> name + " is still the primary")),
+                (values, progress) -> unless(role.fresh()
+                        .whyIrreplaceable(
+                                NodeSettings.nameOf(Integer.parseInt(values.getOrDefault("node", ""))),
+                                "true".equals(values.get("healthy")))),
                 "has-left",
                 (values, progress) -> unless(departure.obstacle()));
     }

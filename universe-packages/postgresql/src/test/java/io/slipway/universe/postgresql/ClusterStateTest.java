@@ -63,4 +63,13 @@ class ClusterStateTest {
                                 .raisesShortLease()))
                 .containsExactly("3.2.0", "4.0.7", "10.0.0");
     }
+
+    @Test
+    void thePrimaryIsOnlyReplacedWhileItCanHandOver() {
+        assertThat(state("n2", true, 9, 9, 9).whyIrreplaceable("n1", false)).isEmpty();
+        assertThat(state("n2", true, 9, 9, 9).whyIrreplaceable("n0", true)).isEmpty();
+        assertThat(state("n2", true, 9, 9, 9).whyIrreplaceable("n0", false)).contains("n0 is still the primary");
+        assertThat(state("", true, 9, 9, 9).whyIrreplaceable("n0", true))
+                .contains("n0 is the primary, and no replica has all commits");
+    }
 }

@@ -18,7 +18,8 @@ public final class SingleReplicas {
     public static List<String> obstacles(Map<String, String> replication) {
         return replication.entrySet().stream()
                 .filter(keyspace -> !keyspace.getKey().equals(ROLES) && isSingle(keyspace.getValue()))
-                .map(keyspace -> "the keyspace " + keyspace.getKey() + " has only one replica")
+                .map(keyspace -> "the keyspace " + keyspace.getKey()
+                        + " has only one replica, until the plan 'add-replicas' has run for it")
                 .toList();
     }
 

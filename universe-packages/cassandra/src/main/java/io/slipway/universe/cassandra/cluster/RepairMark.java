@@ -49,7 +49,8 @@ public record RepairMark(Path file) {
         }
     }
 
-    private List<String> listed() {
+    /** The keyspaces that have gained a replica since their last repair. */
+    List<String> listed() {
         try {
             return isDue() ? Files.readAllLines(file) : List.of();
         } catch (IOException e) {

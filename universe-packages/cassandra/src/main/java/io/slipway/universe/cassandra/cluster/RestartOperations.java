@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * The operations {@code may-stop} and {@code in-sync}, which plans run before and after each restart, and {@code
- * may-replace}, which comes before the replacement of a lost node. They fail while there is an obstacle, and are
+ * may-replace}, which comes before the replacement of a node. They fail while there is an obstacle, and are
  * repeated.
  *
  * @param self this node, as {@code address:storage port}
@@ -38,9 +38,13 @@ public record RestartOperations(StorageService storage, Peers peers, String self
         return "all nodes see this node as up";
     }
 
-    /** Whether the data of a lost node has copies on others. */
+    /** Whether the data of another node has copies on others. */
     private String mayReplace() {
         require(SingleReplicas.obstacles(storage.replication()));
+        require(RepairMark.in(data.toPath()).listed().stream()
+                .map(keyspace -> "the new replicas of the keyspace " + keyspace + " are empty until the plan 'repair'"
+                        + " has run")
+                .toList());
         return "all keyspaces have several replicas";
     }
 

@@ -1,7 +1,6 @@
 package io.slipway.universe.cassandra.maintenance;
 
 import io.slipway.universe.cassandra.beans.CassandraException;
-import io.slipway.universe.cassandra.beans.SingleReplicas;
 import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.cassandra.beans.Table;
 import io.slipway.universe.cassandra.beans.Tables;
@@ -66,17 +65,6 @@ public record Maintenance(StorageService storage, Tables tables, LongSupplier fr
     private String handOver(Map<String, String> values, NodeOperation.Progress progress) throws InterruptedException {
         // These values are for the repair at the end of the plan. Wrong ones are refused before any data is deleted.
         List<String> unused = new Parameters("replace", values, "keyspace", POD).keyspaces(tables.sharedKeyspaces());
-        List<String> alone = tables.clientKeyspaces().stream()
-                .filter(name -> storage.members().size() == 1
-                        || SingleReplicas.isSingle(storage.replication().getOrDefault(name, "")))
-                .toList();
-        if (!alone.isEmpty()) {
-            throw new CassandraException(
-                    "this node has the only copy of rows of " + String.join(", ", alone) + ", and nothing was deleted."
-                            + " To keep them, stop this plan and run the plan 'add-replicas' on two or more nodes."
-                            + " To delete them, run 'plan skip replace'",
-                    null);
-        }
         return repairOwnRanges(progress);
     }
 

@@ -13,6 +13,7 @@ class SingleReplicasTest {
                         "both", "NetworkTopologyStrategy{east=1, west2=1}",
                         "system_auth", "SimpleStrategy{replication_factor=1}",
                         "cache", "SimpleStrategy{replication_factor=1}")))
-                .containsExactly("the keyspace cache has only one replica");
+                .containsExactly(
+                        "the keyspace cache has only one replica, until the plan 'add-replicas' has run for it");
     }
 }

@@ -152,16 +152,6 @@ class MaintenanceTest {
     }
 
     @Test
-    void handOverRefusesTheOnlyCopyOfRows() {
-        cassandra.replicas = 1;
-        assertThatThrownBy(() -> run("hand-over", Map.of())).hasMessageContaining("the only copy of rows of shop,");
-
-        cassandra.replicas = 3;
-        cassandra.members = Map.of("10.0.0.1:7000", "a");
-        assertThatThrownBy(() -> run("hand-over", Map.of())).hasMessageContaining("the only copy of rows of shop,");
-    }
-
-    @Test
     void handOverRefusesValuesThatWouldFailAfterTheReplacement() {
         assertThatThrownBy(() -> run("hand-over", Map.of("keyspce", "shop")))
                 .hasMessage("replace has no parameter keyspce; it takes keyspace, pod");

@@ -1,5 +1,7 @@
 package io.slipway.universe.kafka.operation;
 
+import io.slipway.runtime.time.Clock;
+import io.slipway.universe.discovery.operation.Deletions;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import io.slipway.universe.kafka.access.SecretReader;
@@ -49,6 +51,13 @@ public final class KafkaOperations {
         all.put("show-topic-offsets", calling(admin, GroupReports::topic));
         all.put("show-group-reset", calling(admin, GroupReset::preview));
         all.put("group-reset", calling(admin, GroupReset::apply));
+        all.put(
+                Deletions.REPORT,
+                calling(
+                        admin,
+                        (client, query) -> new DeletionReport(
+                                        client, Clock.system().now().toEpochMilli())
+                                .of(Deletions.values(query))));
         all.putAll(TopicOperations.of(admin));
         all.putAll(TopicReports.of(admin));
         return all;

@@ -47,7 +47,7 @@ final class RestartQuestions {
         return "in sync";
     }
 
-    /** Whether the data of another node, which is lost, has copies on others. */
+    /** Whether the data of another node has copies on others. */
     String mayReplace(Map<String, String> parameters, NodeOperation.Progress progress) throws InterruptedException {
         String lost = parameters.getOrDefault("node", "");
         if (!lost.matches("[0-9]{1,6}")) {

@@ -65,7 +65,7 @@ final class TopicReports {
     }
 
     /** The size of all replicas of each topic. */
-    private static Map<String, Long> bytes(Admin admin) throws InterruptedException {
+    static Map<String, Long> bytes(Admin admin) throws InterruptedException {
         List<Integer> brokers =
                 get(admin.describeCluster().nodes()).stream().map(Node::id).toList();
         Map<String, Long> bytes = new HashMap<>();
