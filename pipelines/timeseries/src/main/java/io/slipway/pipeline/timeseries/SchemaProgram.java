@@ -6,6 +6,7 @@ import io.slipway.pipeline.timeseries.cassandra.Cassandra;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.core.Installation;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.installations.ClusterPipelines;
 import io.slipway.pipeline.timeseries.installations.Placement;
@@ -25,12 +26,14 @@ import io.slipway.pipeline.timeseries.watch.TopicWatch;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Retry;
 import io.slipway.universe.discovery.health.HealthServer;
+import io.slipway.universe.discovery.operation.Deletions;
 import io.slipway.universe.discovery.operation.OperationServer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -60,6 +63,9 @@ public final class SchemaProgram {
     private final List<String> alsoFor;
     private final StorageKeeper keeper;
     private final ClusterPipelines cluster = new ClusterPipelines(System.getenv());
+    private final Wipe wipe;
+    private volatile @Nullable Keyspace opened;
+    private volatile Optional<String> damage = Optional.empty();
     private volatile StoreAddress store;
     private volatile Migrator.@Nullable Outcome outcome;
     private volatile List<String> migrationWarnings = List.of();
@@ -76,6 +82,7 @@ public final class SchemaProgram {
         watch = new TopicWatch(settings, placement.name(), System.getenv(), InstantSource.system());
         losses = new LossWatch(settings, placement.name());
         keeper = new StorageKeeper(settings);
+        wipe = new Wipe(settings, placement);
     }
 
     public static void main(String[] arguments) {
@@ -89,7 +96,12 @@ public final class SchemaProgram {
         String app = settings.text("CASSANDRA_APP", "");
         int replicas = settings.number("CASSANDRA_REPLICATION", 1, app.isEmpty() ? 1 : 0, 100);
         var metrics = new MetricsApi(settings, this::counters);
+        boolean wipes = settings.text("SLIPWAY_WIPE", "").equals("true");
         settings.check();
+        if (wipes) {
+            wipe.run(program, address, status);
+            return;
+        }
         program.closeAtEnd(metrics.listen(address));
 
         program.closeAtEnd(WebServer.start(address, status, this::counters, metrics.before(this::respond)));
@@ -105,6 +117,8 @@ public final class SchemaProgram {
             return;
         }
         store = keyspace.address();
+        opened = keyspace;
+        awaitRepair(keyspace);
         Migrator.Outcome done = migrate(new Migrator(keyspace, copies), keyspace);
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
@@ -122,6 +136,42 @@ public final class SchemaProgram {
         }
     }
 
+    /** It stays healthy, because only healthy tasks are asked for their problems. */
+    private void awaitRepair(Keyspace keyspace) {
+        while (!program.isStopping() && isDamaged(keyspace)) {
+            status.running();
+            status.setError(damage.orElse(null));
+            program.pause(LEASE_RETRY_INTERVAL);
+        }
+    }
+
+    private boolean isDamaged(Keyspace keyspace) {
+        try {
+            damage = keyspace.damage();
+        } catch (StoreException e) {
+            LOG.debug("cannot check the keyspace, so the last finding stays: {}", e.getMessage());
+        }
+        return damage.isPresent();
+    }
+
+    /** What a wipe or other options would delete. */
+    private String deletions(Map<String, String> values) {
+        PointStore points = keeper.store();
+        List<Installation> others = registration.others(store, points);
+        if (values.containsKey("wipe")) {
+            return wipe.report(Objects.requireNonNull(opened), points);
+        }
+        var wanted = new SharedRetention(
+                RetentionRules.orNone(values.getOrDefault("retention.rules", "")),
+                others,
+                List.of(values.getOrDefault("retention.also-for", "").strip().split(" *, *")));
+        Optional<String> removed = new Expiry(points, wanted)
+                .preview(
+                        new SharedRetention(rules, others, alsoFor),
+                        InstantSource.system().millis());
+        return Deletions.report(removed.stream().toList(), List.of());
+    }
+
     /** The leader asks at a port without a login. */
     private AutoCloseable serveWarnings(String host, int port) {
         Map<String, String> environment = System.getenv();
@@ -131,7 +181,11 @@ public final class SchemaProgram {
                 environment,
                 environment.getOrDefault("MARATHON_APP_ID", ""),
                 Integer.parseInt(environment.getOrDefault("SLIPWAY_INSTANCE_INDEX", "0")),
-                Map.of("show-warnings", (values, progress) -> warnings()));
+                Map.of(
+                        "show-warnings",
+                        (values, progress) -> warnings(),
+                        Deletions.REPORT,
+                        (query, progress) -> deletions(Deletions.values(query))));
         return server;
     }
 
@@ -146,7 +200,15 @@ public final class SchemaProgram {
     /** The answer to the leader's question for the list of problems. */
     private String warnings() {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        Stream.of(migrationWarnings, watch.warnings(), retentionWarnings, keeper.warnings(), losses.warnings())
+        Keyspace keyspace = opened;
+        report.put("critical", keyspace != null && isDamaged(keyspace));
+        Stream.of(
+                        damage.stream().toList(),
+                        migrationWarnings,
+                        watch.warnings(),
+                        retentionWarnings,
+                        keeper.warnings(),
+                        losses.warnings())
                 .flatMap(List::stream)
                 .forEach(report.putArray("warnings")::add);
         return report.toString();

@@ -14,6 +14,7 @@ import io.slipway.pipeline.timeseries.chunks.Versions;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.runtime.loop.Blocking;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -97,18 +98,26 @@ final class CassandraChunkTables implements ChunkTables {
         return cql.start(
                         "SELECT format, sealed, toTimestamp(now()) FROM %s.storage WHERE part = 0",
                         PreparedStatement::bind)
-                .thenApply(result -> {
+                .thenCompose(result -> {
                     Row row = result.one();
-                    if (row == null) {
-                        return ONLY_ROWS;
+                    if (row == null || row.isNull(0)) {
+                        return CompletableFuture.supplyAsync(this::withoutFormat, Blocking.THREADS);
                     }
                     clock.observe(Objects.requireNonNull(row.getInstant(2)));
                     if (row.getInt(0) >= FORMATS.size()) {
                         throw StoreException.retry("the keyspace has format " + row.getInt(0) + ", expected at most "
                                 + (FORMATS.size() - 1) + "; run the release of Slipway that wrote it");
                     }
-                    return new State(FORMATS.get(row.getInt(0)), row.getLong(1));
+                    return CompletableFuture.completedFuture(new State(FORMATS.get(row.getInt(0)), row.getLong(1)));
                 });
+    }
+
+    /** It waits for Cassandra, which the driver's threads must not do. */
+    private State withoutFormat() {
+        LostFormat.find(cql).ifPresent(damage -> {
+            throw StoreException.retry(damage);
+        });
+        return ONLY_ROWS;
     }
 
     @Override

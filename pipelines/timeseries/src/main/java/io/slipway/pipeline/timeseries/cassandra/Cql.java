@@ -81,6 +81,10 @@ final class Cql {
         return converted(page.fetchNextPage().toCompletableFuture());
     }
 
+    String keyspace() {
+        return keyspace;
+    }
+
     boolean hasTable(String table) {
         return !all("SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?", keyspace, table)
                 .isEmpty();

@@ -5,14 +5,19 @@ import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A connection for a keyspace, which can create it and its tables. Throws {@link StoreException}s. Thread-safe. */
 public final class Keyspace implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String OWN_TABLES = "migrator|installations|flyway_schema_history|points|buckets|series|tags"
+            + "|series_ends|metrics|storage|closed_letters|sink_(reports|warnings)|rollup_(runs|days|cells|hot_spots)"
+            + "|chunk_(log|manifests|blocks)";
 
     private final CqlSession session;
     private final StoreAddress address;
@@ -58,6 +63,37 @@ public final class Keyspace implements AutoCloseable {
                 + " ALLOW FILTERING")) {
             change(List.of("ALTER TABLE %s.migrator WITH " + comment));
         }
+    }
+
+    /** Its tables that users have created. */
+    public List<String> foreignTables() {
+        return tables().stream()
+                .filter(table -> !table.matches(OWN_TABLES))
+                .sorted()
+                .toList();
+    }
+
+    /** Deletes it, or only the pipeline's tables if it has others. The table of its installations goes last. */
+    public void drop() {
+        List<String> own = tables().stream()
+                .filter(table -> table.matches(OWN_TABLES))
+                .sorted(Comparator.comparing("installations"::equals))
+                .toList();
+        // Otherwise Cassandra keeps the files of each dropped table for ever.
+        change(own.stream()
+                .map(table -> "ALTER TABLE %s." + table + " WITH allow_auto_snapshot = false")
+                .toList());
+        change(
+                foreignTables().isEmpty()
+                        ? List.of("DROP KEYSPACE IF EXISTS %s")
+                        : own.stream()
+                                .map(table -> "DROP TABLE IF EXISTS %s." + table)
+                                .toList());
+    }
+
+    /** What it has lost of itself, so that no program may use it; empty if nothing is known. */
+    public Optional<String> damage() {
+        return LostFormat.find(new Cql(session, address.keyspace()));
     }
 
     /** Who uses a keyspace of this Cassandra, over the same connection. */

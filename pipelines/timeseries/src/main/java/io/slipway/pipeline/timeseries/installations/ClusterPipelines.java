@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slipway.pipeline.timeseries.core.Installation;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.runtime.web.WebClient;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -128,6 +129,37 @@ public final class ClusterPipelines {
         return Math.min(MAX_COPIES, nodes);
     }
 
+    /** The other pipelines that have this topic in this Kafka. */
+    public List<String> sharing(String kafka, String topic) {
+        return appsByPipeline().entrySet().stream()
+                .filter(one -> !one.getKey().equals(ownName(environment))
+                        && variable(one.getValue(), "KAFKA_TOPIC").anyMatch(topic::equals)
+                        && variable(one.getValue(), "KAFKA_APP")
+                                .allMatch(app -> ("/" + app).endsWith(kafka) || ("/" + kafka).endsWith(app)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether the cluster has this app. */
+    public boolean exists(String app) {
+        try {
+            return get("/v2/apps/" + app.replaceFirst("^/", ""), "find the app " + app)
+                    .has("app");
+        } catch (StoreException e) {
+            if (e.getCause() instanceof FileNotFoundException) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether a deployment still starts or stops tasks of this installation. */
+    public boolean isChanging() {
+        return get("/v2/deployments", "list the deployments").findValues("affectedApps").stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(app -> app.asText().startsWith(ownName(environment) + "/"));
+    }
+
     Map<String, List<JsonNode>> appsByPipeline() {
         return get("/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries&embed=apps.tasks", "list the pipelines")
                 .path("apps")
@@ -148,7 +180,8 @@ public final class ClusterPipelines {
         try {
             HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() != 200) {
-                throw new IOException("status " + response.statusCode());
+                String status = "status " + response.statusCode();
+                throw response.statusCode() == 404 ? new FileNotFoundException(status) : new IOException(status);
             }
             return new ObjectMapper().readTree(response.body());
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.kafka;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,6 +12,8 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -26,7 +29,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the topics of a pipeline without joining a group or creating anything. Throws
+ * Looks at the topics of a pipeline, or deletes them, without joining a group or creating anything. Throws
  * {@link KafkaUnavailableException}s. Must be closed. Not thread-safe.
  */
 public final class TopicReader implements AutoCloseable {
@@ -76,6 +79,36 @@ public final class TopicReader implements AutoCloseable {
                 .filter(member -> member.assignment().topicPartitions().stream()
                         .anyMatch(partition -> partition.topic().equals(address.topic())))
                 .count();
+    }
+
+    /** The other consumer groups that have read one of the two topics. */
+    public List<String> otherReaders(String group) {
+        return find(admin.listGroups(ListGroupsOptions.forConsumerGroups()).all()).orElse(List.of()).stream()
+                .map(GroupListing::groupId)
+                .filter(other -> !other.equals(group))
+                .filter(other -> find(admin.listConsumerGroupOffsets(other).partitionsToOffsetAndMetadata())
+                        .orElse(Map.of())
+                        .keySet()
+                        .stream()
+                        .anyMatch(partition -> address.topics().contains(partition.topic())))
+                .sorted()
+                .toList();
+    }
+
+    /** The topics that exist, each with the number of its messages, in words. */
+    public List<String> sizes() {
+        return address.topics().stream()
+                .flatMap(topic -> contents(topic).stream()
+                        .map(found ->
+                                found.spans().stream().mapToLong(Span::size).sum())
+                        .map(size -> String.format(Locale.ROOT, "the topic %s with %,d messages", topic, size)))
+                .toList();
+    }
+
+    /** Deletes both topics. */
+    public void delete() {
+        address.topics()
+                .forEach(topic -> find(admin.deleteTopics(List.of(topic)).all().thenApply(done -> topic)));
     }
 
     TopicAddress address() {

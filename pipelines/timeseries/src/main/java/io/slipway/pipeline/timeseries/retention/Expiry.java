@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -36,6 +38,7 @@ import java.util.stream.IntStream;
  */
 public final class Expiry {
     private static final int BATCH_POINTS = 20_000;
+    private static final int NAMED = 5;
     private static final long HOUR_MS = 3_600_000;
 
     private final Store store;
@@ -60,15 +63,46 @@ public final class Expiry {
             if (rule == null) {
                 continue;
             }
-            // Whole intervals, so that no roll-up misses the points of the last run.
-            long step = rule.intervalMs() == 0 || HOUR_MS % rule.intervalMs() == 0 ? HOUR_MS : rule.intervalMs();
-            var old = new Selection(
-                    QueryJson.FIRST_MS, Math.floorDiv(nowMs - rule.ageMs(), step) * step - 1, Selection.ANY_SERIES);
+            Selection old = tooOld(rule, nowMs);
             for (Bucket bucket : store.buckets(metric, old.startMs(), old.endMs())) {
                 written += expire(metric, rule.intervalMs(), old.in(bucket), metrics);
             }
         }
         return written;
+    }
+
+    /** Whole intervals, so that no roll-up misses the points of the last run. */
+    private static Selection tooOld(RetentionRules.Rule rule, long nowMs) {
+        long step = rule.intervalMs() == 0 || HOUR_MS % rule.intervalMs() == 0 ? HOUR_MS : rule.intervalMs();
+        return new Selection(
+                QueryJson.FIRST_MS, Math.floorDiv(nowMs - rule.ageMs(), step) * step - 1, Selection.ANY_SERIES);
+    }
+
+    /** What these rules remove now that the present ones do not, in words; empty for nothing. Changes nothing. */
+    public Optional<String> preview(SharedRetention present, long nowMs) {
+        long points = 0;
+        List<String> metrics = new ArrayList<>();
+        for (String metric : store.metricNames()) {
+            RetentionRules.Rule rule = rules.of(metric).orElse(null);
+            if (rule == null || present.of(metric).filter(rule::keepsAllOf).isPresent()) {
+                continue;
+            }
+            long before = points;
+            Selection old = tooOld(rule, nowMs);
+            for (Bucket bucket : store.buckets(metric, old.startMs(), old.endMs())) {
+                for (Cursor chunks = store.storage().scan(Track.pointsOf(metric), old.in(bucket)); chunks.hasNext(); ) {
+                    points += chunks.next().count();
+                }
+            }
+            if (points > before) {
+                metrics.add(metric + (rule.intervalMs() > 0 ? " (roll-ups stay)" : ""));
+            }
+        }
+        String named = String.join(", ", metrics.subList(0, Math.min(NAMED, metrics.size())))
+                + (metrics.size() > NAMED ? " and " + (metrics.size() - NAMED) + " more metrics" : "");
+        return points == 0
+                ? Optional.empty()
+                : Optional.of(String.format(Locale.ROOT, "%,d points of %s", points, named));
     }
 
     private long expire(String metric, long intervalMs, Selection old, List<String> metrics) {

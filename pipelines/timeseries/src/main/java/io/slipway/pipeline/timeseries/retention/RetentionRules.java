@@ -22,7 +22,12 @@ public record RetentionRules(List<Rule> rules) {
      *
      * @param intervalMs the length of the intervals that older points are combined to; 0 if they are removed
      */
-    public record Rule(Pattern metric, long ageMs, long intervalMs) {}
+    public record Rule(Pattern metric, long ageMs, long intervalMs) {
+        /** Whether it keeps the points and makes the roll-ups of another rule. */
+        boolean keepsAllOf(Rule other) {
+            return ageMs >= other.ageMs && intervalMs == other.intervalMs;
+        }
+    }
 
     /** Reads {@code RETENTION}. */
     public static RetentionRules from(Settings settings) {
@@ -38,7 +43,7 @@ public record RetentionRules(List<Rule> rules) {
     }
 
     /** The rules of another installation. If one cannot be read there are none, which keeps everything. */
-    static RetentionRules orNone(String text) {
+    public static RetentionRules orNone(String text) {
         List<Optional<Rule>> rules =
                 Arrays.stream(text.split(",")).map(part -> rule(part.strip())).toList();
         return new RetentionRules(

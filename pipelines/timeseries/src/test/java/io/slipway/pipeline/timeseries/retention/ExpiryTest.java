@@ -246,4 +246,21 @@ class ExpiryTest {
                         .orElse(-1L))
                 .isEqualTo(days);
     }
+
+    @Test
+    void countsWhatOtherRulesWouldRemove() {
+        for (String metric : List.of("cpu", "power")) {
+            add(metric, OLD, 1, "a");
+            add(metric, OLD, 1, "b");
+            add(metric, NOW, 3, "a");
+        }
+        long now = NOW.toEpochMilli();
+
+        assertThat(new Expiry(store, rules("cpu=7d/1h,*=7d")).preview(rules(""), now))
+                .contains("4 points of cpu (roll-ups stay), power");
+        assertThat(new Expiry(store, rules("cpu=7d,*=20d")).preview(rules("*=14d"), now))
+                .contains("2 points of cpu");
+        assertThat(new Expiry(store, rules("*=1y")).preview(rules(""), now)).isEmpty();
+        assertThat(points("cpu")).hasSize(3);
+    }
 }
