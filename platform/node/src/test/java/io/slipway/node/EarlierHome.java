@@ -194,7 +194,11 @@ record EarlierHome(
                 new LoopbackTransport(marathon.whileLeading()),
                 new LoopbackTransport(master.handler()),
                 new Packages.Access(
-                        new LoopbackTransport(new Router()), password -> password, team -> false, path -> true));
+                        new LoopbackTransport(new Router()),
+                        new LoopbackTransport(new Router()),
+                        password -> password,
+                        team -> false,
+                        path -> true));
     }
 
     /** Starts audit log, problems, alerts and backups, which send and store nothing. Returns the API of the last. */

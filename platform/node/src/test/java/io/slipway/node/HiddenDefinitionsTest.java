@@ -52,7 +52,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /v2/pods/TEAM/pod /v2/pods/::status /v2/pods/TEAM/pod::status /v2/queue /v2/deployments /v2/events
             /slipway/v1/releases /slipway/v1/autoscale /slipway/v1/autoscale/TEAM/of-TEAM /v1/jobs /v1/jobs/TEAM.job
             /service/metronome/v1/jobs/TEAM.job /package/list /cosmos/service/describe /net/v1/endpoints
-            /cosmos/service/plan
+            /cosmos/service/plan /cosmos/service/removal
             /services/TEAM/web/v1/configurations/target /secrets/v1/secret/default?list=true
             /slipway/v1/alerts /slipway/v1/discovery/tasks /slipway/v1/folders /slipway/v1/folders?path=/TEAM/web
             /system/events?limit=1000 /slipway/v1/overview /slipway/v1/overview/services?flat=true
@@ -167,7 +167,8 @@ class HiddenDefinitionsTest extends TlsCluster {
         Reader owner = developer(admin, team);
         BiConsumer<String, String> post = (path, json) -> owner.send("POST", path, json.replace("TEAM", team));
         post.accept("/v2/apps", APP.formatted("web", ""));
-        String waits = ",'constraints':[['hostname','IS','none']],'autoscale':{'min':1,'max':2,'cpu':50}";
+        String waits = ",'constraints':[['hostname','IS','none']],'autoscale':{'min':1,'max':2,'cpu':50}"
+                + ",'dependencies':['/TEAM/web']";
         post.accept(
                 "/slipway/v1/releases",
                 "{'apps':[" + APP.formatted("of-TEAM", waits).replace("of-TEAM.localhost", "waiting.of-TEAM.localhost")
@@ -287,6 +288,7 @@ class HiddenDefinitionsTest extends TlsCluster {
                 HttpRequest.get(path).withHeaders(Headers.of("Accept", "text/event-stream", "Last-Event-ID", "none"));
             case "/package/list" -> cosmos(path, "package.list", "{}");
             case "/cosmos/service/describe" -> cosmos(path, "service.describe", "{\"appId\":\"/" + team + "/web\"}");
+            case "/cosmos/service/removal" -> cosmos(path, "service.removal", "{\"appId\":\"/" + team + "/web\"}");
             case "/cosmos/service/plan" ->
                 cosmos(path, "service.plan", "{\"appId\":\"/" + team + "/web\",\"replace\":false}");
             default ->

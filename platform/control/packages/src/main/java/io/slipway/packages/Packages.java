@@ -9,6 +9,7 @@ import io.slipway.packages.bundle.CopyLoop;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.packages.install.CleanRemoval;
 import io.slipway.packages.install.Connections;
+import io.slipway.packages.install.Consequences;
 import io.slipway.packages.install.Logins;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
@@ -103,6 +104,7 @@ public final class Packages implements AutoCloseable {
         BundleCopies copies = new BundleCopies(config.self(), store, repositories::known);
         ThreadPoolExecutor files = newWorker("bundles", FILE_THREADS);
         Services services = new Services(marathon);
+        Consequences consequences = new Consequences(marathon, access.services, worker);
         CosmosHandler handler = new CosmosHandler(
                 repositories,
                 services,
@@ -110,7 +112,8 @@ public final class Packages implements AutoCloseable {
                         marathon,
                         new Logins(access.secrets, access.hasSecret, access.bcrypt, context.ids(), worker),
                         access.isTeam),
-                new Removal(services, clean, mesos, config.scheduler()),
+                consequences,
+                new Removal(services, clean, consequences, mesos, config.scheduler()),
                 new Managers(services, marathon, config.remoteTimeout()),
                 new CosmosHandler.Reading(worker, readers, config.remoteTimeout(), config.corePlugin(), loop.clock()),
                 new CosmosHandler.Bundles(store, copies, files),
@@ -123,12 +126,14 @@ public final class Packages implements AutoCloseable {
      * What the package manager needs of the cluster's access control.
      *
      * @param secrets the API of the secret store, called on behalf of users
+     * @param services the API of stateful services, also called on behalf of users
      * @param bcrypt hashes a password
      * @param isTeam whether a top-level name is that of a team
      * @param hasSecret whether the secret with a path exists
      */
     public record Access(
             HttpTransport secrets,
+            HttpTransport services,
             UnaryOperator<String> bcrypt,
             Predicate<String> isTeam,
             Predicate<String> hasSecret) {}

@@ -299,6 +299,7 @@ public final class Components {
                 shared.onBehalf(shared.master().handler(), "/mesos"),
                 new Packages.Access(
                         shared.onBehalf(shared.secrets().api(new SecretUsers(shared.scheduler(), shared.jobs())), ""),
+                        shared.onBehalf(shared.plans().handler(), ""),
                         new Passwords()::hash,
                         name -> shared.teams().view().teams().get(name) != null,
                         path -> shared.secrets().find(path).isPresent()));

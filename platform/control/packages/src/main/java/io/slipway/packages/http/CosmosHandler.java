@@ -23,6 +23,7 @@ import io.slipway.packages.bundle.BundleCopies;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.packages.install.Caller;
 import io.slipway.packages.install.Connections;
+import io.slipway.packages.install.Consequences;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
@@ -79,9 +80,9 @@ public final class CosmosHandler implements HttpHandler {
                     "POST", "/package/repository/add|delete", Need.OPERATE, "changing the list of repositories"))
             .passes(Route.passed(
                             "POST",
-                            "/cosmos/service/describe|plan",
+                            "/cosmos/service/describe|plan|removal",
                             Need.VIEW,
-                            "reading about a service, or its update")
+                            "reading about a service, its update or its removal")
                     .shows(Shows.OWN))
             .passes(Route.passed("POST", "/cosmos/service/update", Need.DEVELOP, "changing a service: by its id"));
 
@@ -125,6 +126,7 @@ public final class CosmosHandler implements HttpHandler {
             Repositories repositories,
             Services services,
             Connections connections,
+            Consequences consequences,
             Removal removal,
             Managers managers,
             Reading reading,
@@ -146,12 +148,13 @@ public final class CosmosHandler implements HttpHandler {
         rpc("/package/repository/list", Rpc.ofPackage("repository.list", 1), repository::list);
         rpc("/package/repository/add", Rpc.ofPackage("repository.add", 1), repository::add);
         rpc("/package/repository/delete", Rpc.ofPackage("repository.delete", 1), repository::delete);
-        ServiceApi service = new ServiceApi(repositories, services, connections, worker);
+        ServiceApi service = new ServiceApi(repositories, services, connections, consequences, worker);
         for (String prefix : List.of("/service", "/cosmos/service")) {
             rpc(prefix + "/describe", Rpc.ofService("describe"), service::describe);
             rpc(prefix + "/update", Rpc.ofService("update"), service::update);
         }
         rpc("/cosmos/service/plan", Rpc.ofService("plan"), service::dryRun);
+        rpc("/cosmos/service/removal", Rpc.ofService("removal"), packages::previewRemoval);
         router.on(
                 "GET",
                 "/package/locks/{sha256}",

@@ -13,6 +13,7 @@ import io.slipway.cosmosapi.ListVersionsRequest;
 import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.cosmosapi.SearchRequest;
+import io.slipway.cosmosapi.ServiceDescribeRequest;
 import io.slipway.cosmosapi.UninstallRequest;
 import io.slipway.http.HttpRequest;
 import io.slipway.packages.install.Caller;
@@ -326,26 +327,35 @@ final class PackageApi {
         return json;
     }
 
+    /** What a removal would do. An extension of Cosmos' API. */
+    CompletableFuture<JsonNode> previewRemoval(HttpRequest http, ObjectNode body, String type) {
+        String path = "/" + ServiceDescribeRequest.from(body).appId().replaceFirst("^/", "");
+        boolean wipe = body.path("wipe").asBoolean();
+        return repositories.catalog().thenCompose(catalog -> removal.preview(Caller.of(http), path, wipe, catalog));
+    }
+
     CompletableFuture<JsonNode> uninstall(HttpRequest http, ObjectNode body, String type) {
         UninstallRequest request = UninstallRequest.from(body);
         if (request.managerId() != null) {
             return managers.call(http, request.managerId());
         }
-        return removal.uninstall(Caller.of(http), request).thenCombine(repositories.catalog(), (removed, catalog) -> {
-            ArrayNode results = JSON.arrayNode();
-            removed.forEach(one -> {
-                ObjectNode result = results.addObject()
-                        .put("packageName", one.packageName())
-                        .put("appId", one.id());
-                if (!one.packageVersion().isEmpty()) {
-                    result.put("packageVersion", one.packageVersion());
-                }
-                one.definition(catalog)
-                        .flatMap(PackageDefinition::postUninstallNotes)
-                        .ifPresent(notes -> result.put("postUninstallNotes", notes));
-            });
-            return JSON.objectNode().set("results", results);
-        });
+        CompletableFuture<Catalog> known = repositories.catalog();
+        return known.thenCompose(catalog -> removal.uninstall(Caller.of(http), request, catalog))
+                .thenCombine(known, (removed, catalog) -> {
+                    ArrayNode results = JSON.arrayNode();
+                    removed.forEach(one -> {
+                        ObjectNode result = results.addObject()
+                                .put("packageName", one.packageName())
+                                .put("appId", one.id());
+                        if (!one.packageVersion().isEmpty()) {
+                            result.put("packageVersion", one.packageVersion());
+                        }
+                        one.definition(catalog)
+                                .flatMap(PackageDefinition::postUninstallNotes)
+                                .ifPresent(notes -> result.put("postUninstallNotes", notes));
+                    });
+                    return JSON.objectNode().set("results", results);
+                });
     }
 
     /**

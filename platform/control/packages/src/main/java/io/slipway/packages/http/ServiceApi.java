@@ -11,9 +11,11 @@ import io.slipway.cosmosapi.ServiceDescribeRequest;
 import io.slipway.cosmosapi.ServiceUpdateRequest;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.Precondition;
+import io.slipway.json.Json;
 import io.slipway.packages.install.AppChanges;
 import io.slipway.packages.install.Caller;
 import io.slipway.packages.install.Connections;
+import io.slipway.packages.install.Consequences;
 import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Logins;
 import io.slipway.packages.install.Services;
@@ -51,12 +53,19 @@ final class ServiceApi {
     private final Repositories repositories;
     private final Services services;
     private final Connections connections;
+    private final Consequences consequences;
     private final Executor worker;
 
     /** An update writes what it has merged with the options that it has read, so no other may come between. */
     private final Set<String> updating = ConcurrentHashMap.newKeySet();
 
-    ServiceApi(Repositories repositories, Services services, Connections connections, Executor worker) {
+    ServiceApi(
+            Repositories repositories,
+            Services services,
+            Connections connections,
+            Consequences consequences,
+            Executor worker) {
+        this.consequences = consequences;
         this.repositories = repositories;
         this.services = services;
         this.connections = connections;
@@ -137,13 +146,39 @@ final class ServiceApi {
         ServiceUpdateRequest request = ServiceUpdateRequest.from(body);
         boolean reset = body.path("resetInstances").asBoolean();
         Caller caller = Caller.of(http);
+        boolean refuses = mode == Mode.UPDATE && !body.path("deleteData").booleanValue();
+        CompletableFuture<Catalog> known = repositories.catalog();
         return services.get(caller, request.appId())
-                .thenCombine(repositories.catalog(), (installed, catalog) -> {
+                .thenCombine(known, (installed, catalog) -> {
                     Precondition.of(http).check("the package at " + installed.id(), Optional.of(installed.version()));
                     return plan(installed, catalog, request);
                 })
                 .thenComposeAsync(plan -> connected(caller, plan), worker)
-                .thenComposeAsync(plan -> execute(caller, plan, mode, reset, ResourceUrls.of(http)), worker);
+                .thenComposeAsync(
+                        plan -> deletions(caller, plan, known.join(), refuses)
+                                .thenComposeAsync(
+                                        deletes -> execute(caller, plan, mode, reset, ResourceUrls.of(http), deletes),
+                                        worker),
+                        worker);
+    }
+
+    /** What the update deletes. If it {@code refuses}, it fails unless that is nothing. */
+    private CompletableFuture<List<String>> deletions(Caller caller, Plan plan, Catalog catalog, boolean refuses) {
+        ObjectNode before = withDefaults(plan.current, plan.installed.options().orElseGet(JSON::objectNode));
+        ObjectNode after = withDefaults(plan.target, plan.options);
+        return consequences
+                .ofUpdate(caller, plan.installed, plan.installed.storedData(catalog), before, after)
+                .thenApply(deletes -> {
+                    if (refuses && !deletes.isEmpty()) {
+                        throw new CosmosException(CosmosError.of(
+                                        "DeletesData",
+                                        "This update deletes " + String.join("; ", deletes)
+                                                + ". Nothing was changed; to accept the loss, send deleteData: true")
+                                .withStatus(409)
+                                .with("deletes", Json.texts(deletes)));
+                    }
+                    return deletes;
+                });
     }
 
     private record Plan(
@@ -250,7 +285,8 @@ final class ServiceApi {
                                 + " options and replace=true")));
     }
 
-    private CompletableFuture<JsonNode> execute(Caller caller, Plan plan, Mode mode, boolean reset, ResourceUrls urls) {
+    private CompletableFuture<JsonNode> execute(
+            Caller caller, Plan plan, Mode mode, boolean reset, ResourceUrls urls, List<String> deletes) {
         ObjectNode resolved = OptionsSchema.resolve(plan.target, plan.options);
         plan.installed
                 .options()
@@ -283,6 +319,7 @@ final class ServiceApi {
             changes.add("version " + plan.current.version() + " -> " + plan.target.version());
         }
         apps.inWords().forEach(changes::add);
+        json.set("deletes", Json.texts(deletes));
         boolean dryRun = mode != Mode.UPDATE;
         if (mode == Mode.CHECK_OPTIONS) {
             return CompletableFuture.completedFuture(json.set("marathonJson", rendered));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.packages.render.PackageLabels;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.web.WebClient;
 import java.net.URI;
@@ -22,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes services that have to release their resources first, such as those made with the DC/OS SDK. It restarts the
+ * Removes services that have to release their resources first, such as those made with the DC/OS SDK, or
+ * to delete their data in other services. It restarts the
  * service with {@code SDK_UNINSTALL=true}. The service then ends its tasks and unreserves its resources. When its plan
  * {@code deploy} is complete, the app is deleted. The state of a removal is stored in the app, so a new leader can
  * continue it. Thread-safe.
@@ -84,7 +86,7 @@ public final class CleanRemoval {
     }
 
     private void findRunning() {
-        marathon.get(new Caller(""), "/v2/apps?label=" + LABEL).whenComplete((answer, failure) -> {
+        marathon.get(new Caller(""), "/v2/apps?label=" + PackageLabels.NAME).whenComplete((answer, failure) -> {
             if (!leads) {
                 return;
             }
@@ -93,7 +95,8 @@ public final class CleanRemoval {
                 return;
             }
             for (JsonNode app : answer.path("apps")) {
-                if (app.path("env").path(VARIABLE).asText().equals("true")) {
+                if (app.path("env").path(VARIABLE).asText().equals("true")
+                        && (app.path("labels").has(LABEL) || app.path("env").has(WIPE))) {
                     track(app.path("id").asText());
                 }
             }
@@ -145,10 +148,27 @@ public final class CleanRemoval {
                     }
                     LOG.info("service {} has cleaned up; its app is deleted", id);
                     String wipe = app.path("env").has(WIPE) ? "&wipe=true" : "";
-                    String path = "/v2/apps" + id + "?force=true" + wipe;
-                    return marathon.send(new Caller(""), "DELETE", path, MissingNode.getInstance())
+                    return removed(app)
+                            .thenCompose(path -> marathon.send(
+                                    new Caller(""), "DELETE", path + "?force=true" + wipe, MissingNode.getInstance()))
                             .thenApply(deleted -> true);
                 });
+    }
+
+    /** The app, or its package's group if that has nothing else: users can write any group into the label. */
+    private CompletableFuture<String> removed(JsonNode app) {
+        String id = app.path("id").asText();
+        String group = id.substring(0, id.lastIndexOf('/'));
+        if (group.isEmpty()
+                || !app.path("labels").path(PackageLabels.GROUP).asText().equals(group)) {
+            return CompletableFuture.completedFuture("/v2/apps" + id);
+        }
+        return marathon.get(new Caller(""), "/v2/groups" + group).thenApply(found -> {
+            boolean alone = found.path("apps").size() == 1
+                    && found.path("pods").isEmpty()
+                    && found.path("groups").isEmpty();
+            return alone ? "/v2/groups" + group : "/v2/apps" + id;
+        });
     }
 
     private CompletableFuture<Boolean> complete(URI plan) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.http.Precondition;
 import io.slipway.json.Json;
+import io.slipway.packages.options.StoredData;
 import io.slipway.packages.render.PackageLabels;
 import io.slipway.packages.repository.Catalog;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An installed package: the app or group that was created from it.
@@ -112,6 +114,17 @@ public record Installed(String id, boolean group, List<JsonNode> apps) {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** What its package says about its data. */
+    public StoredData storedData(Catalog catalog) {
+        Stream<JsonNode> releases = catalog.releases(packageName()).flatMap(one -> one.config().stream());
+        return StoredData.in(Stream.concat(Stream.of(definition().path("config")), releases));
+    }
+
+    /** The id of the app that knows about its data. */
+    String keeper(StoredData data) {
+        return data.app().isEmpty() ? id : id + "/" + data.app();
     }
 
     /** The user's options; empty if they were not stored. */

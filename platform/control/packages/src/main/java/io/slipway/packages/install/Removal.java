@@ -1,10 +1,14 @@
 package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.UninstallRequest;
 import io.slipway.http.HttpTransport;
+import io.slipway.json.Json;
+import io.slipway.packages.options.StoredData;
+import io.slipway.packages.repository.Catalog;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,13 +26,16 @@ public final class Removal {
     private final Upstream mesos;
     private final String scheduler;
     private final CleanRemoval clean;
+    private final Consequences consequences;
 
     /**
      * @param clean removes services that have to release their resources first
      * @param mesos the master's API, {@code /state} and so on
      * @param scheduler the framework that runs the apps: it is never removed, even if a label contains its name
      */
-    public Removal(Services services, CleanRemoval clean, HttpTransport mesos, String scheduler) {
+    public Removal(
+            Services services, CleanRemoval clean, Consequences consequences, HttpTransport mesos, String scheduler) {
+        this.consequences = consequences;
         this.clean = clean;
         this.scheduler = scheduler;
         this.services = services;
@@ -36,18 +43,59 @@ public final class Removal {
     }
 
     /** Removes the requested packages, and returns them. Fails with a {@link CosmosException}. */
-    public CompletableFuture<List<Installed>> uninstall(Caller caller, UninstallRequest request) {
+    public CompletableFuture<List<Installed>> uninstall(Caller caller, UninstallRequest request, Catalog catalog) {
         return services.list(caller).thenCompose(all -> {
             List<Installed> selected = selected(all, request);
-            CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+            CompletableFuture<?> done = CompletableFuture.completedFuture(null);
             for (Installed installed : selected) {
-                done = done.thenCompose(unused -> remove(caller, installed, request.wipe()));
+                done = done.thenCompose(_ -> check(caller, installed, installed.storedData(catalog), request.wipe()));
             }
-            return done.thenApply(unused -> selected);
+            for (Installed installed : selected) {
+                done = done.thenCompose(_ -> remove(caller, installed, installed.storedData(catalog), request.wipe()));
+            }
+            return done.thenApply(_ -> selected);
         });
     }
 
-    private CompletableFuture<Void> remove(Caller caller, Installed installed, boolean wipe) {
+    /**
+     * What the removal of an app, group or package at a path would do: {@code usedBy}, the packages there whose data is
+     * {@code elsewhere}, and what a wipe of the package with this id {@code deletes} and {@code keeps} there.
+     */
+    public CompletableFuture<JsonNode> preview(Caller caller, String path, boolean wipe, Catalog catalog) {
+        return services.list(caller).thenCompose(all -> {
+            List<Installed> elsewhere = all.stream()
+                    .filter(one -> Users.isWithin(one.id(), path)
+                            && one.storedData(catalog).elsewhere())
+                    .toList();
+            CompletableFuture<JsonNode> wiped = elsewhere.stream()
+                    .filter(one -> wipe && one.id().equals(path))
+                    .findFirst()
+                    .map(one -> consequences.ofWipe(caller, one, one.storedData(catalog)))
+                    .orElseGet(() -> CompletableFuture.completedFuture(Json.object()));
+            return consequences.users(caller, path).thenCombine(wiped, (users, report) -> {
+                ObjectNode json = Json.object().set("usedBy", Json.texts(users));
+                json.set(
+                        "elsewhere",
+                        Json.texts(elsewhere.stream().map(Installed::id).toList()));
+                List.of("deletes", "keeps").forEach(list -> json.set(list, report.withArrayProperty(list)));
+                return json;
+            });
+        });
+    }
+
+    private CompletableFuture<?> check(Caller caller, Installed installed, StoredData data, boolean wipe) {
+        CompletableFuture<?> named = consequences.users(caller, installed.id()).thenAccept(users -> {
+            if (!users.isEmpty()) {
+                caller.warnings().accept(installed.id() + " was used by " + String.join(", ", users));
+            }
+        });
+        return wipe && data.elsewhere() ? named.thenCompose(_ -> consequences.ofWipe(caller, installed, data)) : named;
+    }
+
+    private CompletableFuture<Void> remove(Caller caller, Installed installed, StoredData data, boolean wipe) {
+        if (wipe && data.elsewhere()) {
+            return services.wipeElsewhere(clean, caller, installed, installed.keeper(data));
+        }
         return installed.apps().stream()
                 .filter(CleanRemoval::isSupported)
                 .findFirst()

@@ -9,8 +9,10 @@ import io.slipway.http.HttpTransport;
 import io.slipway.packages.render.PackageLabels;
 import io.slipway.packages.render.Rendering;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Installs, lists, updates and deletes the apps and groups of packages, through the scheduler. Thread-safe. */
@@ -110,6 +112,20 @@ public final class Services {
     /** Starts the removal of a service that has to release its resources first. */
     CompletableFuture<Void> cleanUp(CleanRemoval clean, Caller caller, JsonNode app, boolean wipe) {
         return clean.start(marathon, caller, app, wipe);
+    }
+
+    /** Deletes the other apps of a package, which would write new data, and lets one delete the data. */
+    CompletableFuture<Void> wipeElsewhere(CleanRemoval clean, Caller caller, Installed installed, String keeper) {
+        Map<Boolean, List<JsonNode>> apps = installed.apps().stream()
+                .collect(
+                        Collectors.partitioningBy(app -> app.path("id").asText().equals(keeper)));
+        JsonNode last = apps.getOrDefault(true, List.of()).getFirst();
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (JsonNode app : apps.getOrDefault(false, List.of())) {
+            done = done.thenCompose(
+                    _ -> delete(caller, new Installed(app.path("id").asText(), false, List.of(app)), true));
+        }
+        return done.thenCompose(_ -> cleanUp(clean, caller, last, true));
     }
 
     /** Deletes the app or group, if it still exists. Fails with a {@link CosmosException}. */

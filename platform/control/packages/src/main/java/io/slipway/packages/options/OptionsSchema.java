@@ -35,6 +35,7 @@ public final class OptionsSchema {
             .keyword(new NonValidationKeyword(Dependency.OPTIONAL))
             .keyword(new NonValidationKeyword(NOTES))
             .keyword(new NonValidationKeyword(RemovedOptions.KEYWORD))
+            .keyword(new NonValidationKeyword(StoredData.KEYWORD))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
             .build();

@@ -60,6 +60,9 @@ final class FakeMarathon implements HttpHandler {
                 && !request.query().flag("force", false)) {
             return HttpResponse.json(409, "{\"message\":\"App is locked by one or more deployments.\"}");
         }
+        if (request.query().flag("dryRun", false)) {
+            return HttpResponse.json(200, "{}");
+        }
         return switch (request.method()) {
             case "GET" -> list(request);
             case "POST" -> create(json(request), request.path().equals("/v2/groups"));
@@ -76,6 +79,15 @@ final class FakeMarathon implements HttpHandler {
     }
 
     private HttpResponse list(HttpRequest request) {
+        if (request.path().equals("/v2/pods")) {
+            return HttpResponse.json(200, "[]");
+        }
+        if (request.path().startsWith("/v2/groups")) {
+            ObjectNode group = JsonNodeFactory.instance.objectNode();
+            String prefix = request.path().substring("/v2/groups".length()) + "/";
+            apps.keySet().stream().filter(id -> id.startsWith(prefix)).forEach(group.putArray("apps")::add);
+            return HttpResponse.json(200, group.toString());
+        }
         if (request.path().length() > "/v2/apps".length()) {
             ObjectNode app = apps.get(request.path().substring("/v2/apps".length()));
             return app == null
@@ -87,9 +99,11 @@ final class FakeMarathon implements HttpHandler {
                                     .set("app", app)
                                     .toString());
         }
-        String label = request.query().first("label").orElseThrow();
+        String label = request.query().first("label").orElse("");
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        apps.values().stream().filter(app -> app.path("labels").has(label)).forEach(list::add);
+        apps.values().stream()
+                .filter(app -> label.isEmpty() || app.path("labels").has(label))
+                .forEach(list::add);
         return HttpResponse.json(
                 200, JsonNodeFactory.instance.objectNode().set("apps", list).toString());
     }

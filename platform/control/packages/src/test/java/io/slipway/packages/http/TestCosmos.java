@@ -25,10 +25,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** The package manager on a log in memory, before a scheduler and a master that answer as told. */
@@ -76,10 +79,24 @@ final class TestCosmos implements AutoCloseable {
                 new LoopbackTransport(master),
                 new Packages.Access(
                         new LoopbackTransport(request -> CompletableFuture.completedStage(secret(request))),
+                        new LoopbackTransport(request -> CompletableFuture.completedStage(report(request))),
                         password -> "hashed",
                         Set.of("bank", "shop")::contains,
                         path -> !path.contains("missing")));
         log.start();
+    }
+
+    /** What nodes answer when they are asked for a report. */
+    HttpResponse report = HttpResponse.json(200, "{\"deletes\":[]}");
+
+    /** The paths of these questions, each with its decoded values. */
+    final List<String> asked = new CopyOnWriteArrayList<>();
+
+    private HttpResponse report(HttpRequest request) {
+        byte[] values =
+                Base64.getUrlDecoder().decode(request.query().first("values").orElseThrow());
+        asked.add(request.path() + " " + new String(values, StandardCharsets.UTF_8));
+        return report;
     }
 
     private HttpResponse secret(HttpRequest request) {
