@@ -89,6 +89,26 @@ public final class Packages {
         return service("update", flagged(update.toJson(), "resetInstances", resetInstances));
     }
 
+    /** The same for an update that may delete stored data. Without this, that is refused as {@code DeletesData}. */
+    public Json updateDeletingData(Update update, boolean resetInstances) {
+        return service("update", flagged(update.toJson().with("deleteData", true), "resetInstances", resetInstances));
+    }
+
+    /** What an update would delete of the stored data, in words. */
+    public List<String> deletions(Update update) {
+        return service("plan", update.toJson().with("optionsOnly", true))
+                .get("deletes")
+                .texts();
+    }
+
+    /**
+     * What removing the app, group or package at a path would do, as lists of texts: {@code usedBy}, the packages whose
+     * data is {@code elsewhere}, and with {@code wipe} what that {@code deletes} and {@code keeps} in other services.
+     */
+    public Json planRemoval(String path, boolean wipe) {
+        return service("removal", flagged(Json.object().with("appId", path), "wipe", wipe));
+    }
+
     /** Runs the checks of {@link #update} without a change, and returns its lines and {@code marathonJson}. */
     public Json planUpdate(Update update, boolean resetInstances) {
         return service("plan", flagged(update.toJson(), "resetInstances", resetInstances));

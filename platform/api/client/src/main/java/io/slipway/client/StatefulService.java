@@ -1,6 +1,8 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,13 +16,13 @@ public final class StatefulService {
     private final String base;
 
     /** Always answered by the cluster, also for an app that serves {@link #base} itself. */
-    private final String hosts;
+    private final String own;
 
     /** @param name the id of the app, such as {@code kafka} or {@code /data/kafka} */
     StatefulService(ApiClient api, String name) {
         this.api = api;
         this.base = Paths.below("/service", name) + "/v1";
-        this.hosts = Paths.below("/services", name) + "/v1/hosts/";
+        this.own = Paths.below("/services", name) + "/v1";
     }
 
     /** The names of its plans. */
@@ -47,11 +49,15 @@ public final class StatefulService {
 
     /** Starts a plan. */
     public Json start(String plan, Map<String, String> parameters) {
+        return api.send("POST", base + "/plans/" + Paths.segment(plan) + "/start", json(parameters));
+    }
+
+    private static Json json(Map<String, String> parameters) {
         Json body = Json.object();
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             body = body.with(parameter.getKey(), parameter.getValue());
         }
-        return api.send("POST", base + "/plans/" + Paths.segment(plan) + "/start", body);
+        return body;
     }
 
     /**
@@ -96,14 +102,23 @@ public final class StatefulService {
      * @param allowUnavailable whether data may be unavailable that has no replica on another host
      */
     public List<String> whyNeeded(String host, boolean allowUnavailable) {
-        return api.get(hosts + Paths.segment(host) + "/may-stop?allow_unavailable=" + allowUnavailable)
+        return api.get(own + "/hosts/" + Paths.segment(host) + "/may-stop?allow_unavailable=" + allowUnavailable)
                 .get("reasons")
                 .texts();
     }
 
     /** Why its nodes on a host have not caught up with the others; empty if they have. */
     public List<String> whyBehind(String host) {
-        return api.get(hosts + Paths.segment(host) + "/in-sync").get("reasons").texts();
+        return api.get(own + "/hosts/" + Paths.segment(host) + "/in-sync")
+                .get("reasons")
+                .texts();
+    }
+
+    /** Why a node may have the only copy of some data; empty if other nodes have all of it. */
+    public List<String> whyOnlyCopy(long instance) {
+        return api.get(own + "/instances/" + instance + "/copies")
+                .get("reasons")
+                .texts();
     }
 
     /** Whether it is healthy, and the reasons if not. */
@@ -136,6 +151,16 @@ public final class StatefulService {
                 .map(parameter -> parameter.getKey() + "=" + Paths.value(parameter.getValue()))
                 .collect(Collectors.joining("&"));
         return api.get(base + "/show/" + Paths.segment(name) + (query.isEmpty() ? "" : "?" + query));
+    }
+
+    /** What the plan {@code configure} would delete with these parameters, in words. */
+    public List<String> deletions(Map<String, String> parameters) {
+        byte[] bytes = json(parameters).toString().getBytes(StandardCharsets.UTF_8);
+        return report(
+                        "deletions",
+                        Map.of("values", Base64.getUrlEncoder().withoutPadding().encodeToString(bytes)))
+                .get("deletes")
+                .texts();
     }
 
     /** The present configuration. */

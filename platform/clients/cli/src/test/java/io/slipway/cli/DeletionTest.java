@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts delete data only with {@code --yes}, and only after the cluster has said what is at stake. */
 class DeletionTest {
@@ -75,8 +76,8 @@ class DeletionTest {
 
     private List<String> changes() {
         return door.asked.stream()
-                .filter(request ->
-                        !request.method().equals("GET") && !request.path().equals("/package/list"))
+                .filter(request -> !request.method().equals("GET")
+                        && !request.path().matches("/package/list|/cosmos/service/removal"))
                 .map(HttpRequest::path)
                 .toList();
     }
@@ -114,5 +115,32 @@ class DeletionTest {
         run("service db plan start restore");
 
         assertThat(changes()).hasSize(2);
+    }
+
+    @Test
+    void yesAloneDoesNotReplaceTheOnlyCopy() {
+        String start = "POST /service/db/v1/plans/replace/start";
+        door.on("GET /services/db/v1/instances/0/copies", 200, "{\"reasons\":[\"it is the only node\"]}")
+                .on(start, 409, "{\"message\":\"db-0 may have the only copy\",\"code\":\"deletes-data\"}");
+
+        CommandRun refused = run("service db replace db-0 --yes");
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("only copy of its data: it is the only node", "--only-copy");
+        assertThat(door.bodies(start)).noneMatch(body -> body.contains("delete_data"));
+
+        run("service db replace db-0 --yes --only-copy");
+        assertThat(door.bodies(start).getLast()).contains("\"delete_data\":\"true\"");
+        assertThat(run("volume remove db").err()).contains("Instance 0 of /db may have the only copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app remove db", "group remove shop", "package uninstall kafka"})
+    void aRemovalNamesTheUsersFirst(String command) {
+        door.on("POST /cosmos/service/removal", 200, "{\"usedBy\":[\"/web\"]}");
+        assertThat(run(command + " --wipe").err()).contains("and fail without it:\n  /web\n");
+
+        door.on("POST /cosmos/service/removal", 500, "{}");
+        assertThat(run(command + " --wipe --yes").exitCode()).isOne();
+        assertThat(changes()).isEmpty();
     }
 }

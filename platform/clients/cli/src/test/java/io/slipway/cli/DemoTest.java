@@ -342,7 +342,7 @@ class DemoTest {
         assertThat(done)
                 .containsExactly(
                         "remove /demo-source with data",
-                        "uninstall /timeseries with data",
+                        "uninstall /timeseries",
                         "uninstall /cassandra with data",
                         "uninstall /kafka with data");
         assertThat(run.err())

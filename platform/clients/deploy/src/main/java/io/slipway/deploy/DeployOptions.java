@@ -46,7 +46,7 @@ public final class DeployOptions {
     private List<String> hosts = List.of();
     private @Nullable String registry;
     private boolean wipe;
-    private Consumer<String> confirmation = question -> {};
+    private Optional<Consumer<String>> confirmation = Optional.empty();
     private boolean preview;
     private boolean takeOver;
     private boolean showEnv;
@@ -203,9 +203,12 @@ public final class DeployOptions {
         return this;
     }
 
-    /** Gets a question before {@link #wipe} deletes anything, and may throw to decline. */
+    /**
+     * Gets a question before data is deleted, and may throw to decline. Without it, only {@link #wipe} deletes data,
+     * and a change such as a shorter retention is refused.
+     */
     public DeployOptions confirmation(Consumer<String> value) {
-        confirmation = value;
+        confirmation = Optional.of(value);
         return this;
     }
 

@@ -47,6 +47,7 @@ public final class AppRemove extends ChangeCommand {
         Optional<Deployed> found =
                 noun().equals("pod") ? Optional.of(Deployed.get(client(), noun(), id)) : Deployed.find(client(), id);
         String known = found.map(Deployed::id).orElse(Apps.absolute(id));
+        guard().removing(known, wipe);
         if (wipe) {
             guard().wiping(known, List.of(known));
             consent.require(context(), () -> "Delete " + known + " with its data?", "nothing was deleted");

@@ -9,6 +9,11 @@ public final class Consent {
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
+    /** Whether an option has answered the question before it is known. */
+    public boolean isGiven() {
+        return yes;
+    }
+
     /**
      * Returns if the user agrees.
      *

@@ -92,7 +92,9 @@ final class CleanUp {
         for (DemoResource resource : resources) {
             List<String> labelled = resource.apps().stream().map(App::id).toList();
             if (!resource.name().isEmpty() && labelled.containsAll(InstalledApps.of(client, resource.id()))) {
-                client.packages().uninstall(new Packages.Removal(resource.name(), resource.id(), false, true));
+                // The pipeline's data goes with the services that the demo has installed, and stays in others.
+                boolean wipe = !resource.name().equals("timeseries");
+                client.packages().uninstall(new Packages.Removal(resource.name(), resource.id(), false, wipe));
             } else {
                 labelled.forEach(this::remove);
             }

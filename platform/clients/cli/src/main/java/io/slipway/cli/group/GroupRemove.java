@@ -56,7 +56,8 @@ final class GroupRemove extends ChangeCommand {
         Belongings belongings = new Belongings(client(), group);
         List<String> all = Stream.concat(members.stream(), belongings.removable(secrets).stream())
                 .toList();
-        boolean whole = wipe && guard().wiping(group.id(), members).isEmpty();
+        boolean elsewhere = guard().removing(group.id(), wipe);
+        boolean whole = wipe && guard().wiping(group.id(), members).isEmpty() && !elsewhere;
         if (!all.isEmpty() || wipe) {
             consent.require(
                     context(),

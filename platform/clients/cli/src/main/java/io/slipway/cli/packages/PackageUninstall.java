@@ -3,11 +3,11 @@ package io.slipway.cli.packages;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.App;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.Apps;
+import io.slipway.deploy.watch.InstalledApps;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
 import java.util.List;
@@ -54,8 +54,9 @@ final class PackageUninstall extends ApiCommand {
 
     @Override
     protected void run() {
+        // Its other services have to stay until it has deleted its data there.
+        boolean waits = listConsequences() || waitOptions.waits();
         if (wipe) {
-            listData();
             String what = !appId.isEmpty() ? appId : all ? "every " + name : name;
             consent.require(context(), () -> "Delete " + what + " with its data?", "nothing was deleted");
         }
@@ -63,7 +64,7 @@ final class PackageUninstall extends ApiCommand {
         Json answer = PackageErrors.explained(
                 client(), name, () -> client().packages().uninstall(removal));
         List<Json> results = answer.get("results").items();
-        if (waitOptions.waits()) {
+        if (waits) {
             PackageRemoval packageRemoval = new PackageRemoval(context(), client(), waitOptions.limit());
             results.forEach(result -> packageRemoval.await(result.get("appId").text("")));
         }
@@ -73,23 +74,24 @@ final class PackageUninstall extends ApiCommand {
         }
         for (Json result : results) {
             terminal()
-                    .line("Package " + name + (waitOptions.waits() ? " is removed (" : " is being removed (")
+                    .line("Package " + name + (waits ? " is removed (" : " is being removed (")
                             + result.get("appId").text("") + ")"
                             + (wipe ? " with its data." : "; persistent data is kept."));
             result.get("postUninstallNotes").text().ifPresent(terminal()::line);
         }
     }
 
-    private void listData() {
+    /** Returns whether data in other services is deleted. */
+    private boolean listConsequences() {
+        boolean elsewhere = false;
         for (InstalledPackage one : client().packages().list()) {
             if (one.name().equals(name) && (appId.isEmpty() || one.appId().equals(Apps.absolute(appId)))) {
-                guard().wiping(
-                                one.appId(),
-                                client().apps().list().stream()
-                                        .map(App::id)
-                                        .filter(id -> (id + "/").startsWith(one.appId() + "/"))
-                                        .toList());
+                elsewhere |= guard().uninstalling(one.appId(), wipe);
+                if (wipe) {
+                    guard().wiping(one.appId(), InstalledApps.of(client(), one.appId()));
+                }
             }
         }
+        return elsewhere;
     }
 }

@@ -3,8 +3,10 @@ package io.slipway.cli.packages;
 import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
+import io.slipway.client.ClientException;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
@@ -25,6 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Changes the options or the version of an installed package.",
             "Options that are not given keep their values, and apps stay stopped or scaled.",
+            "It asks before options delete stored data, as a shorter retention does.",
             "Without options and a version, it takes the newest definition from the repositories."
         },
         footer = {
@@ -70,6 +73,9 @@ final class PackageUpdate extends ApiCommand {
     @Mixin
     private final WaitOptions waitOptions = new WaitOptions();
 
+    @Mixin
+    private final Consent consent = new Consent();
+
     PackageUpdate(Context context) {
         super(context);
     }
@@ -90,6 +96,7 @@ final class PackageUpdate extends ApiCommand {
             } else {
                 terminal().line(changes.isEmpty() ? "Nothing would change in " + id + "." : "Would update " + id + ":");
                 changes.forEach(terminal()::line);
+                guard().lines("This would delete:", answer.get("deletes").texts());
             }
             return;
         }
@@ -127,9 +134,20 @@ final class PackageUpdate extends ApiCommand {
         String target = given.none() && version.isEmpty() && !replace ? newest(installed) : version;
         Packages.Update update = new Packages.Update(installed.appId(), target, given.read(context()), replace);
         strict.refuse(() -> warningsOf(client -> client.packages().planUpdate(update, resetInstances)));
-        return dryRun
-                ? client().packages().planUpdate(update, resetInstances)
-                : client().packages().update(update, resetInstances);
+        if (dryRun) {
+            return client().packages().planUpdate(update, resetInstances);
+        }
+        try {
+            return client().packages().update(update, resetInstances);
+        } catch (ClientException e) {
+            if (!e.type().equals("DeletesData")) {
+                throw e;
+            }
+            guard().lines("This deletes:", e.body().at("data", "deletes").texts());
+            consent.require(
+                    context(), () -> "Update " + installed.appId() + " and delete that?", "nothing was changed");
+            return client().packages().updateDeletingData(update, resetInstances);
+        }
     }
 
     /** The default version in the repositories, unless it is an earlier one. */

@@ -12,6 +12,9 @@ import java.util.Map;
 
 /** A command about one service. */
 abstract class ServiceCall extends ApiCommand {
+    /** The parameter of a plan that accepts a loss of data. */
+    static final String DELETE_DATA = "delete_data";
+
     private static final String NOT_FOUND = "Element not found";
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);
 

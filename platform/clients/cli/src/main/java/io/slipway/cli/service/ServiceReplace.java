@@ -1,12 +1,18 @@
 package io.slipway.cli.service;
 
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.ClientException;
 import io.slipway.client.StatefulService;
+import io.slipway.client.Volumes.Volume;
 import io.slipway.deploy.watch.Apps;
+import io.slipway.runtime.codes.ErrorCode;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Replaces a node. */
@@ -22,6 +28,9 @@ final class ServiceReplace extends NodeCall {
     @Parameters(paramLabel = "NODE", description = "Name of the node, such as kafka-1.")
     private String pod = "";
 
+    @Option(names = "--only-copy", description = "With --yes: also delete data that no other node has.")
+    private boolean onlyCopy;
+
     @Mixin
     private Consent consent = new Consent();
 
@@ -34,16 +43,29 @@ final class ServiceReplace extends NodeCall {
 
     @Override
     void run(StatefulService service) {
-        guard().deleting(guard().volumes(Apps.absolute(name())).stream()
+        List<Volume> volumes = guard().volumes(Apps.absolute(name())).stream()
                 .filter(one -> one.instance()
                         .filter(index -> pod.matches("(.*-)?" + index))
                         .isPresent())
-                .toList());
+                .toList();
+        guard().deleting(volumes);
+        boolean alone = guard().onlyCopies(volumes);
         consent.require(
                 context(),
-                () -> "Delete all data of " + pod + "? Only copies on other nodes remain.",
+                () -> "Delete all data of " + pod
+                        + (alone ? ", also what no other node has?" : "? Only copies on other nodes remain."),
                 "nothing was deleted");
-        service.start(PLAN, Map.of("pod", pod));
+        boolean accepted = onlyCopy || (alone && !consent.isGiven());
+        try {
+            service.start(PLAN, Map.of("pod", pod));
+        } catch (ClientException e) {
+            if (!e.is(ErrorCode.DELETES_DATA)) {
+                throw e;
+            } else if (!accepted) {
+                throw new CommandException(e.getMessage() + ", or add --only-copy.");
+            }
+            service.start(PLAN, Map.of("pod", pod, DELETE_DATA, "true"));
+        }
         print(PLAN, wait.finish(context(), service, name(), PLAN));
     }
 }

@@ -44,8 +44,8 @@ final class TopicChanges {
         @Override
         final void run(StatefulService service) {
             Map<String, String> parameters = new LinkedHashMap<>();
-            add(parameters);
             check(service, topic);
+            add(parameters);
             change(service, plan, "topic", topic, parameters);
         }
 
@@ -136,7 +136,8 @@ final class TopicChanges {
     @Command(
             name = "configure",
             customSynopsis = "slipway service SERVICE topic configure [OPTIONS] TOPIC NAME=VALUE...",
-            description = "Changes settings of a topic. An empty value restores the default.",
+            description = "Changes settings of a topic. An empty value restores the default."
+                    + " It asks before they delete records.",
             footer = {
                 "%nExamples:",
                 "  slipway service kafka topic configure orders retention.ms=3600000",
@@ -146,12 +147,31 @@ final class TopicChanges {
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "NAME=VALUE", description = "Setting of the topic.")
         private List<String> config = List.of();
 
+        @Mixin
+        private Consent consent = new Consent();
+
+        private boolean deletes;
+
         Configure(Context context) {
             super(context, "configure");
         }
 
         @Override
+        void check(StatefulService service, String topic) {
+            find(service, topic);
+            List<String> lost = guard().ofSettings(name(), Map.of("topic", topic, "config", String.join(",", config)));
+            guard().lines("This deletes:", lost);
+            deletes = !lost.isEmpty();
+            if (deletes) {
+                consent.require(context(), () -> "Change " + topic + " and delete that?", "nothing was changed");
+            }
+        }
+
+        @Override
         void add(Map<String, String> parameters) {
+            if (deletes) {
+                parameters.put(DELETE_DATA, "true");
+            }
             parameters.put("config", String.join(",", config));
         }
     }

@@ -42,6 +42,7 @@ final class VolumeRemove extends ApiCommand {
                     + " down or remove it first.");
         }
         guard().deleting(List.of(volume));
+        guard().onlyCopies(List.of(volume));
         consent.require(context(), () -> question(volume), "nothing was deleted");
         client().volumes().remove(volume);
         if (json()) {

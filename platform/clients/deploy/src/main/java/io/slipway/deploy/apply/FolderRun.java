@@ -30,7 +30,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
     /**
      * What the caller has chosen.
      *
-     * @param confirmation gets the question before data is deleted
+     * @param confirmation gets the question before data is deleted; without it, only wiping deletes data
      * @param saved where the plan of a dry run is saved
      * @param reviewed a plan that this one has to match
      */
@@ -38,7 +38,7 @@ public record FolderRun(Releaser releaser, Choices chosen) {
             Map<String, String> variables,
             List<Path> variableFiles,
             Leftover.Rights rights,
-            Consumer<String> confirmation,
+            Optional<Consumer<String>> confirmation,
             boolean preview,
             boolean takeOver,
             boolean showsEnv,
@@ -68,8 +68,9 @@ public record FolderRun(Releaser releaser, Choices chosen) {
         review(plan);
         try {
             OwnVolumes volumes = listData(plan, kinds, cluster);
+            List<String> deleting = cluster.listDeletions();
             if (!isDryRun()) {
-                confirm(plan);
+                confirm(plan, deleting);
                 apply(new Applier(releaser.caller(), cluster, kinds, records), plan, volumes);
                 new RepositoryReport(releaser.client(), releaser.url(), releaser.caller()::note, cluster::warn)
                         .print(written);
@@ -173,6 +174,10 @@ public record FolderRun(Releaser releaser, Choices chosen) {
 
     /** Shows what wiping deletes, and returns the volumes that go with the pruned workloads. */
     private OwnVolumes listData(Plan plan, Kinds kinds, Cluster cluster) {
+        plan.removals()
+                .forEach(one -> kinds.find(one.item())
+                        .orElseThrow()
+                        .listUsers(one.item().id(), chosen.rights.wipe()));
         List<String> users = new ArrayList<>();
         for (Leftover one : chosen.rights.wipe() ? plan.removals() : List.<Leftover>of()) {
             ObjectKind kind = kinds.find(one.item()).orElseThrow();
@@ -189,11 +194,18 @@ public record FolderRun(Releaser releaser, Choices chosen) {
         return volumes;
     }
 
-    private void confirm(Plan plan) {
+    private void confirm(Plan plan, List<String> deleting) {
+        if (!deleting.isEmpty()) {
+            String changes = String.join(", ", deleting);
+            chosen.confirmation
+                    .orElseThrow(() -> DeployException.invalid("nothing was changed, because the change of " + changes
+                            + " deletes stored data; set a confirmation that accepts this."))
+                    .accept("Change " + changes + " and delete that data?");
+        }
         if (chosen.rights.wipe() && !plan.removals().isEmpty()) {
-            chosen.confirmation.accept(plan.removals().stream()
+            chosen.confirmation.ifPresent(ask -> ask.accept(plan.removals().stream()
                     .map(Leftover::key)
-                    .collect(Collectors.joining(", ", "Delete ", " with their data?")));
+                    .collect(Collectors.joining(", ", "Delete ", " with their data?"))));
         }
     }
 

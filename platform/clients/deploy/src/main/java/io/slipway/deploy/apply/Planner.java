@@ -128,6 +128,9 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
         List<Leftover> all = records.own().stream()
                 .filter(item -> !owned.contains(item.kind() + " " + item.id()))
                 .map(item -> spared(Leftover.of(item, source, kinds.find(item), rights)))
+                .sorted(Comparator.comparing(one -> kinds.find(one.item())
+                        .filter(kind -> kind.needsOthers(one.item().id()))
+                        .isEmpty()))
                 .sorted(Comparator.comparingInt(
                         one -> -kinds.find(one.item()).map(kinds.all()::indexOf).orElse(0)))
                 .toList();

@@ -1,7 +1,10 @@
 package io.slipway.deploy.watch;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes.Volume;
+import io.slipway.client.json.Json;
+import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +25,62 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
     /** The volumes within a path or mounted there. */
     public List<Volume> volumes(String path) {
         return client.volumes().list(path, true).volumes();
+    }
+
+    /**
+     * Names those that use the app, pod or group with this id, before it is removed.
+     *
+     * @return whether a package there has data in other services, which a wipe of the path leaves
+     */
+    public boolean removing(String path, boolean wipe) {
+        List<String> elsewhere = usersAndData(path, false).get("elsewhere").texts();
+        lines(
+                "These packages have data in other services, which only 'slipway package uninstall --wipe' deletes:",
+                wipe ? elsewhere : List.of());
+        return !elsewhere.isEmpty();
+    }
+
+    /** The same for a package, with what a wipe does in other services. Returns whether it deletes something there. */
+    public boolean uninstalling(String id, boolean wipe) {
+        Json plan = usersAndData(id, wipe);
+        lines("This deletes in other services:", plan.get("deletes").texts());
+        lines("These stay:", plan.get("keeps").texts());
+        return !plan.get("deletes").texts().isEmpty();
+    }
+
+    private Json usersAndData(String path, boolean wipe) {
+        try {
+            Json plan = client.packages().planRemoval(path, wipe);
+            lines(
+                    "These use " + path + ", and fail without it:",
+                    plan.get("usedBy").texts());
+            return plan;
+        } catch (ClientException e) {
+            if (e.status() != 403 && e.status() != 404) {
+                throw e;
+            }
+            return Json.MISSING; // the masters of the last release, which delete nothing in other services
+        }
+    }
+
+    /** What the plan {@code configure} of a service would delete with these parameters. */
+    public List<String> ofSettings(String service, Map<String, String> parameters) {
+        try {
+            return client.service(service).deletions(parameters);
+        } catch (ClientException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            return List.of(); // the nodes of the last release
+        }
+    }
+
+    /** Prints nothing without lines. */
+    public void lines(String heading, List<String> lines) {
+        if (!lines.isEmpty()) {
+            notes.accept(heading);
+            lines.forEach(line -> notes.accept("  " + EscapedText.line(line)));
+        }
     }
 
     /** For {@code --wipe} of the app, pod or group with this id. Returns the volumes that stay. */
@@ -55,6 +114,30 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
                 volumes.stream().filter(one -> !one.kind().equals("host")).toList());
     }
 
+    /** Says of which volumes of instances no other instance has a copy, and returns whether there are any. */
+    public boolean onlyCopies(List<Volume> volumes) {
+        List<String> lines = volumes.stream()
+                .filter(one -> one.instance().isPresent() && !one.kind().equals("host"))
+                .flatMap(one -> whyOnlyCopy(one.app(), one.instance().orElseThrow()).stream()
+                        .map(reason -> "Instance " + one.instance().orElseThrow() + " of " + one.app()
+                                + " may have the only copy of its data: " + EscapedText.line(reason) + "."))
+                .distinct()
+                .toList();
+        lines.forEach(notes);
+        return !lines.isEmpty();
+    }
+
+    private List<String> whyOnlyCopy(String app, long instance) {
+        try {
+            return client.service(app).whyOnlyCopy(instance);
+        } catch (ClientException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            return List.of("Slipway knows of no other copy"); // a pod, or an app that was removed
+        }
+    }
+
     /** Lists the volumes of a service that a part of its data is deleted from. */
     public void deletingFrom(String service) {
         list(
@@ -75,6 +158,7 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
     public List<Volume> losingNode(String agentId) {
         List<Volume> lost = onNode(agentId);
         list("The cluster loses these with the node. Their users wait until each is restored or removed:", lost);
+        onlyCopies(lost);
         return lost;
     }
 

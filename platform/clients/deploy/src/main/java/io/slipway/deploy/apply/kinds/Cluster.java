@@ -47,6 +47,11 @@ public final class Cluster {
     /** The secrets that are still to get a new value. */
     final Set<String> changing = new HashSet<>();
 
+    /** What changes delete of the stored data, by {@link Declared#key}. */
+    final Map<String, List<String>> deletions = new TreeMap<>();
+
+    private boolean deletionsShown;
+
     /** The apps and pods that have left the files, and whether this run removes them. */
     final Map<String, Boolean> left = new TreeMap<>();
 
@@ -193,6 +198,21 @@ public final class Cluster {
 
     boolean awaitsImages() {
         return awaitsImages;
+    }
+
+    /** Notes what a change deletes. What turns up after the user was asked is left to the masters to refuse. */
+    void deletes(Declared object, Supplier<List<String>> data) {
+        if (!deletionsShown) {
+            deletions.put(object.key(), data.get());
+            deletions.values().removeIf(List::isEmpty);
+        }
+    }
+
+    /** Shows what the changes delete, and returns the keys of their objects. */
+    public List<String> listDeletions() {
+        deletionsShown = true;
+        deletions.forEach((key, data) -> guard().lines("The change of " + key + " deletes:", data));
+        return List.copyOf(deletions.keySet());
     }
 
     /** Drops all that was read. */

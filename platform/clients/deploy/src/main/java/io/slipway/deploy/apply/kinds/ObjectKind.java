@@ -87,6 +87,18 @@ public abstract class ObjectKind {
     /** Tells the user which volumes removing it with its data would delete. */
     public void listData(String id) {}
 
+    /** Whether it needs other objects of its kind, which must still be there when it is removed. */
+    public boolean needsOthers(String id) {
+        return false;
+    }
+
+    /** Names those that use an object which is to be removed, and what a wipe does in other services. */
+    public void listUsers(String id, boolean wipe) {
+        if (type.runs()) {
+            cluster.guard().removing(id, wipe);
+        }
+    }
+
     /** Its apps, pods or job, by their paths, if {@link OwnVolumes} has to delete their data. */
     public List<String> volumeUsers(String id) {
         return List.of();

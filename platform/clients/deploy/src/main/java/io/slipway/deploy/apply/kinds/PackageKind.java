@@ -154,8 +154,9 @@ final class PackageKind extends ObjectKind {
                     .ifPresent(warning -> cluster.warn(object.placed(warning)));
         }
         Packages.Planned plain = new Packages.Planned(List.of(), rendered);
-        Packages.Planned plan =
-                step.action() == Step.Action.UPDATE ? planned(step).orElse(plain) : plain;
+        Optional<Packages.Planned> planned = step.action() == Step.Action.UPDATE ? planned(step) : Optional.empty();
+        planned.ifPresent(_ -> cluster.deletes(object, () -> client.packages().deletions(update(change))));
+        Packages.Planned plan = planned.orElse(plain);
         if (dropsOptions(step)) {
             refuseLostNodes(step, plan.definition());
         }
@@ -267,6 +268,8 @@ final class PackageKind extends ObjectKind {
         String id = step.object().id();
         if (step.action() == Step.Action.CREATE) {
             new PackageRemoval(cluster.caller, client, cluster.timeout()).install(order(step));
+        } else if (cluster.deletions.containsKey(step.object().key())) {
+            client.packages().updateDeletingData(update(step), false);
         } else if (step.action() == Step.Action.UPDATE) {
             client.packages().update(update(step));
         }
@@ -308,6 +311,18 @@ final class PackageKind extends ObjectKind {
         client.packages()
                 .uninstall(new Packages.Removal(present(id).get("package").text(""), id, false, wipe));
         new PackageRemoval(cluster.caller, client, cluster.timeout()).await(id);
+    }
+
+    @Override
+    public boolean needsOthers(String id) {
+        return cluster.appsAt(id).stream()
+                .map(cluster.apps()::get)
+                .anyMatch(app -> app.labels().containsKey("SLIPWAY_NEEDS_APPS"));
+    }
+
+    @Override
+    public void listUsers(String id, boolean wipe) {
+        cluster.guard().uninstalling(id, wipe);
     }
 
     @Override

@@ -61,17 +61,28 @@ final class TopicKind extends PartKind {
     }
 
     @Override
-    void write(Step step) {
-        String id = step.object().id();
+    Step plan(Declared object) {
+        Step step = super.plan(object);
+        if (step.action() == Step.Action.UPDATE && step.changes(CONFIG)) {
+            Map<String, String> parameters = Map.of("topic", name(object.id()), CONFIG, settings(step));
+            cluster.deletes(object, () -> cluster.guard().ofSettings(service(object.id()), parameters));
+        }
+        return step;
+    }
+
+    private static String settings(Step step) {
         Map<String, String> settings = new TreeMap<>();
         step.before().get(CONFIG).fields().keySet().forEach(name -> settings.put(name, ""));
         step.after().get(CONFIG).fields().forEach((name, value) -> settings.put(name, value.text("")));
-        Map<String, String> all = new TreeMap<>();
-        all.put(
-                CONFIG,
-                settings.entrySet().stream()
-                        .map(one -> one.getKey() + "=" + one.getValue())
-                        .collect(Collectors.joining(",")));
+        return settings.entrySet().stream()
+                .map(one -> one.getKey() + "=" + one.getValue())
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    void write(Step step) {
+        String id = step.object().id();
+        Map<String, String> all = new TreeMap<>(Map.of(CONFIG, settings(step)));
         only(step.after(), "partitions", "replicas")
                 .fields()
                 .forEach((name, number) -> all.put(name, number.toString()));
@@ -80,7 +91,10 @@ final class TopicKind extends PartKind {
             return;
         }
         all.forEach((field, value) -> {
-            if (step.changes(field)) {
+            if (field.equals(CONFIG)
+                    && cluster.deletions.containsKey(step.object().key())) {
+                run(id, "configure", Map.of(CONFIG, value, "delete_data", "true"));
+            } else if (step.changes(field)) {
                 run(id, field.equals(CONFIG) ? "configure" : "topic-" + field, Map.of(field, value));
             }
         });
