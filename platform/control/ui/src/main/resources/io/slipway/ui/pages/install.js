@@ -11,7 +11,7 @@ import { drafts } from '../core/store.js';
 import { useTrial } from '../forms/document.js';
 import { countProblems, Fields, ProblemCount } from '../forms/field.js';
 import { optionSections } from '../forms/schema.js';
-import { useWork } from '../parts/actions.js';
+import { Input, useWork } from '../parts/actions.js';
 import { Card, Copy, Facts, Loaded, Note, Problem } from '../parts/basics.js';
 import { FIELD, Value } from '../parts/diff.js';
 import { Fits, forecast } from '../parts/forecast.js';
@@ -82,6 +82,11 @@ function Review({ definition, sections, before, options, spec, plan }) {
       <//>`}
     ${definition.preInstallNotes && html`<${Note} kind="go"><span class="lines">${definition.preInstallNotes}</span><//>`}
     ${plan?.warnings && html`<${Note} kind="wait">${plan.warnings}<//>`}
+    ${plan?.deletes?.length > 0 && html`
+      <${Card} title="What the update deletes">
+        <ul>${plan.deletes.map(line => html`<li>${line}</li>`)}</ul>
+        <${Input} type="checkbox" name="deleteData" label="Delete this data" required />
+      <//>`}
     ${plan?.changes && html`
       <${Card} title="What the update changes">
         ${lines.length ? html`<ul>${lines.map(line => html`<li>${line}</li>`)}</ul>` : html`<p>Nothing.</p>`}
@@ -133,7 +138,7 @@ function Steps({ definition, app, installed, reviewing }) {
   const sections = useMemo(() => optionSections(withOpenDependencies(definition.config)), [definition]);
   const work = useWork();
   const named = { packageName: definition.name, packageVersion: definition.version, options };
-  const update = call => cosmos(call, { appId: app, packageVersion: definition.version, options, replace: true }, 1,
+  const update = (call, more) => cosmos(call, { appId: app, packageVersion: definition.version, options, replace: true, ...more }, 1,
     { 'If-Match': `"${installed.serviceVersion}"` });
   const plan = () => (app ? update('service/plan') : cosmos('package/plan', named));
   const tried = useTrial(JSON.stringify([options, reviewing]),
@@ -146,15 +151,16 @@ function Steps({ definition, app, installed, reviewing }) {
     setPlanned();
     work.clear();
   };
-  const apply = async () => {
-    const answer = await (app ? update('service/update') : cosmos('package/install', named, 2));
+  const apply = async deleteData => {
+    const answer = await (app ? update('service/update', { deleteData }) : cosmos('package/install', named, 2));
     drafts.write(draft, null);
     const isGroup = 'apps' in (shown?.marathonJson ?? {});
     setResult({ id: app ?? answer.appId, notes: answer.postInstallNotes, warnings: answer.warnings, isGroup });
   };
   const submit = event => {
     event.preventDefault();
-    work.run(reviewing ? apply : () => plan().then(setPlanned).then(() => go(here({ step: 'review' }))));
+    const deleteData = new FormData(event.currentTarget).has('deleteData');
+    work.run(reviewing ? () => apply(deleteData) : () => plan().then(setPlanned).then(() => go(here({ step: 'review' }))));
   };
   if (result) {
     return html`

@@ -1,5 +1,6 @@
 // The catalogue, a package, and where it is installed.
 import { html } from 'htm/preact';
+import { useState } from 'preact/hooks';
 import { cosmos, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { words } from '../core/format.js';
@@ -10,11 +11,19 @@ import { Card, Empty, External, Facts, Folded, Heading, Loaded, Tabs } from '../
 import { ShortSource, useSources } from '../parts/source.js';
 import { PackageSymbol } from '../parts/symbols.js';
 import { QueryInput, Table } from '../parts/table.js';
-import { AtStake, wipedWith } from '../parts/volumes.js';
+import { AtStake, Consequences, wipedWith } from '../parts/volumes.js';
 import { Install, Needs } from './install.js';
 
 const CARDS_MAX = 200;
 const CRUMBS = [['Catalogue', '/ui/packages']];
+
+function WipeChoice({ id }) {
+  const [wipe, setWipe] = useState(false);
+  return html`
+    <${Input} type="checkbox" name="wipe" label="Delete its data too" onChange=${event => setWipe(event.target.checked)} />
+    <${AtStake} app=${id} only=${wipedWith(id)} />
+    ${wipe && html`<${Consequences} id=${id} wipe />`}`;
+}
 
 function InstalledActions({ row }) {
   const uninstall = values =>
@@ -27,9 +36,9 @@ function InstalledActions({ row }) {
       <a class="button small" href=${form(row.version)}>Change options</a>
       <${Action} label="Uninstall" title="Uninstall ${row.id}" kind="small danger" typed=${row.id} run=${uninstall}
         done="Uninstalled ${row.id}.">
-        <p>Its services are stopped and removed. Its secrets stay, and so do its volumes, for a new installation with this id.</p>
-        <${Input} type="checkbox" name="wipe" label="Delete the data in its volumes too" />
-        <${AtStake} app=${row.id} only=${wipedWith(row.id)} />
+        <p>Its services are stopped and removed. Its secrets stay, and so does its data, for a new installation with this id.</p>
+        <${Consequences} id=${row.id} />
+        <${WipeChoice} id=${row.id} />
       <//>
     </span>`;
 }

@@ -12,7 +12,7 @@ import { GroupVersions } from '../parts/groupversions.js';
 import { Log } from '../parts/log.js';
 import { SomeUndone } from '../parts/source.js';
 import { List, QueryInput, useList } from '../parts/table.js';
-import { StoredData } from '../parts/volumes.js';
+import { Consequences, StoredData } from '../parts/volumes.js';
 import { detailsPath, restart, scale } from '../service/operations.js';
 import { InstancesInput } from '../service/scaling.js';
 
@@ -85,6 +85,7 @@ function GroupActions({ group }) {
     ${group !== '/' && may.change(group) && html`
       <${Action} label="Delete group" kind="danger" typed=${group} forcible run=${remove} done="Deleting ${group}.">
         <p>All services in ${group} are stopped and deleted. Their persistent volumes are kept.</p>
+        <${Consequences} id=${group} />
       <//>`}
     <${Action} label="New group" confirm="Create" run=${create} done="Created the group.">
       <${Input} name="id" label="Id" value=${prefix} required help="Lower-case letters, digits, dashes and slashes." />

@@ -82,7 +82,7 @@ export function Action({ label, title = label, confirm = label, kind = '', run, 
     const blind = values.unlisted && (values.wipe || !event.currentTarget.elements.wipe);
     const checked = () => {
       if (typed && values.typed !== typed) throw new Error(`Nothing was changed: type ${typed} to confirm.`);
-      if (blind) throw new Error('Nothing was changed, because the volumes cannot be listed. Open this dialog again.');
+      if (blind) throw new Error('Nothing was changed, because the data cannot be listed. Open this dialog again.');
       return run(values, attempt.current);
     };
     if (await work.run(checked, done)) setOpen(false);

@@ -1,12 +1,12 @@
 // The volumes of a service, a group or a node, and what a deletion would take. Both show nothing without volumes.
 import { html } from 'htm/preact';
 import { useState } from 'preact/hooks';
-import { get, send, withQuery } from '../core/api.js';
+import { cosmos, escaped, get, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { bytes, sentence } from '../core/format.js';
 import { may } from '../core/session.js';
 import { Action, Input } from './actions.js';
-import { Card, Problem, Status, Time } from './basics.js';
+import { Card, Note, Problem, Status, Time } from './basics.js';
 import { ShortSource, useSources } from './source.js';
 import { Table } from './table.js';
 
@@ -33,6 +33,27 @@ export function AtStake({ app, agentId, only = row => row.recorded }) {
       <ul aria-label="The data">
         ${rows.map(row => html`<li><code>${title(row)}</code> on ${row.host}, last backup: ${backup(row)}</li>`)}
       </ul>`}`;
+}
+
+const lines = (label, texts) => texts?.length > 0 && html`
+  <p>${label}:</p><ul aria-label=${label}>${texts.map(text => html`<li>${text}</li>`)}</ul>`;
+
+/** Those that use what is removed. With `wipe`, what deleting the data of a package does in other services. */
+export function Consequences({ id, wipe = false }) {
+  const load = () => cosmos('service/removal', { appId: id, wipe });
+  const { data, error } = useData(`removal ${id} ${wipe}`, { load, once: true });
+  return html`
+    <${Problem} error=${error} />
+    ${wipe && !data && html`<input type="hidden" name="unlisted" value="true" />`}
+    ${!wipe && lines('These use it, and fail without it', data?.usedBy)}
+    ${lines('Deleting its data deletes in other services', data?.deletes)}${lines('These stay', data?.keeps)}`;
+}
+
+/** Says so if an instance may have the only copy of some data. */
+export function OnlyCopy({ app, instance }) {
+  const { data, error } = useData(`/services${escaped(app)}/v1/instances/${instance}/copies`, { once: true });
+  const reason = data?.yes ? '' : data?.reasons.join('; ') ?? (error ? 'Slipway knows of no other copy' : 'its copies are being checked');
+  return reason && html`<${Note} kind="bad">This may be the only copy of its data: ${reason}.<//>`;
 }
 
 async function move(row, to) {
@@ -64,6 +85,7 @@ function Actions({ row, changed }) {
         run=${remove} done="Removed the volume.">
         <p>${row.kind === 'host' ? 'The files stay.' : 'The data is lost for good.'} Its users start without it.</p>
         <${AtStake} app=${row.app} agentId=${row.agentId} only=${one => one.id === row.id} />
+        ${row.kind !== 'host' && row.instance !== undefined && html`<${OnlyCopy} app=${row.app} instance=${row.instance} />`}
       <//>`}`;
 }
 

@@ -10,7 +10,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Card, Folded, Meter, Status, Time } from '../parts/basics.js';
 import { DiskUse } from '../parts/disk.js';
 import { List, useList } from '../parts/table.js';
-import { AtStake, StoredData } from '../parts/volumes.js';
+import { AtStake, OnlyCopy, StoredData } from '../parts/volumes.js';
 import { kill } from './operations.js';
 
 export const useInstances = service =>
@@ -108,6 +108,7 @@ export function Volumes({ service }) {
       done="Instance ${row.index} starts again with empty volumes.">
       <p>The instance starts on another node with empty volumes. The data on ${row.host} is lost for good.</p>
       <${AtStake} app=${service.id} only=${one => one.instance === row.index} />
+      <${OnlyCopy} app=${service.id} instance=${row.index} />
     <//>`;
   const volumes = row => (row.volumes ?? []).map(volume => html`
     <div><code>${volume.path}</code>, ${mebibytes(volume.size)}<small>${volume.id}</small></div>`);

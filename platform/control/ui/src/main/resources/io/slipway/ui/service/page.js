@@ -10,7 +10,7 @@ import { ServiceProblems } from '../parts/problems.js';
 import { EventList } from '../parts/events.js';
 import { ServiceHistory } from '../parts/history.js';
 import { Source, Undone, useSource } from '../parts/source.js';
-import { AtStake, wipedWith } from '../parts/volumes.js';
+import { AtStake, Consequences, wipedWith } from '../parts/volumes.js';
 import { Configuration } from './configuration.js';
 import { Deployments } from './deployments.js';
 import { Edit } from './editor.js';
@@ -71,6 +71,7 @@ function Actions({ service, spec, source }) {
     <${Action} label="Delete" title="Delete ${id}" kind="danger" forcible done="Deleting ${id}." run=${erase}
       typed=${(service.resident || service.mountsData) && id}>
       <p>Its instances are stopped and its definition is removed.</p><${Undone} of=${source} />
+      <${Consequences} id=${id} />
       ${(service.resident || service.mountsData) && html`
         <${Input} type="checkbox" name="wipe" label="Delete the data in its volumes too"
           help="Otherwise a new service with this id gets them." />
