@@ -117,9 +117,8 @@ class CassandraLoadSystemTest {
             service("plan show add-replicas --wait");
             assertThat(replication(client, "shop")).contains("=1");
             assertThat(fleet.frontDoor(0).cli("service cassandra replace cassandra-1 --yes --wait".split(" ")))
-                    .satisfies(
-                            refused -> assertThat(refused.out() + refused.err()).contains("only copy of rows of shop"));
-            service("plan stop replace");
+                    .satisfies(refused -> assertThat(refused.out() + refused.err())
+                            .contains("shop has only one replica", "--only-copy"));
             service("plan start add-replicas -p keyspace=shop --wait");
             service("replace cassandra-1 --yes --wait");
             assertThat(client.execute("SELECT a FROM shop.orders").all()).hasSize(100);

@@ -73,7 +73,7 @@ class UiContainersSystemTest {
         ui.field("Delete the data").check();
         ui.fill("Type", "/db");
         ui.click("Delete");
-        ui.sees("because the volumes cannot be listed");
+        ui.sees("because the data cannot be listed");
         ui.click("Cancel");
         ui.page().unrouteAll();
         ui.page().reload();

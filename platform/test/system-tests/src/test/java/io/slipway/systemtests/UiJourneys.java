@@ -166,7 +166,7 @@ abstract class UiJourneys extends UiPart {
         ui.fill("heap", "512");
         ui.click("Review");
         ui.sees("option node.mem: 9000 -> 8000");
-        assertThat(slipway.cliLoggedIn("package", "update", "kafka", "--set", "kafka.retention-hours=25")
+        assertThat(slipway.cliLoggedIn("package", "update", "kafka", "--set", "kafka.retention-hours=25", "--yes")
                         .exitCode())
                 .isZero();
         ui.click("Update");
