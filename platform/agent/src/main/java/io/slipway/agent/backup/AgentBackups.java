@@ -192,6 +192,10 @@ public final class AgentBackups {
                 throw new IOException("the disk is too full for it; it needs " + (needed >> 20) + " MiB");
             }
             restic.restore(snapshot, folder);
+            if (order.mark()) {
+                Files.deleteIfExists(folder.resolve(BackupCalls.Restore.MARK)); // it may be a link
+                Files.createFile(folder.resolve(BackupCalls.Restore.MARK));
+            }
             Tar.flush(folder.resolveSibling(""));
             return Selection.onlyOf(snapshot.excludes());
         }
@@ -302,6 +306,9 @@ public final class AgentBackups {
         if (rules.prepared()
                 && hooked.stream()
                         .allMatch(user -> user.command(VolumeUser.Hook.BEFORE).isEmpty())) {
+            if (rules.dumpOnly()) {
+                throw new IOException("its task does not run, and only that can collect the data of all instances");
+            }
             return whole;
         }
         Selection named = new Selection(folder, rules.only(), rules.exclude());

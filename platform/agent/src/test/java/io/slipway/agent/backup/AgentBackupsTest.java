@@ -52,6 +52,8 @@ class AgentBackupsTest {
         return new BackupCalls.Location(folder.resolve(name).toString(), "", "", "", "", "0a1b2c3d");
     }
 
+    private boolean marks;
+
     private AgentBackups agent(String path) {
         return new AgentBackups(
                 folder.resolve("work"), Map.of("PATH", path), ForeignFiles.NONE, id -> List.of(), Clock.system());
@@ -63,7 +65,7 @@ class AgentBackupsTest {
 
     private BackupCalls.Taken take(List<String> only, String... exclude) throws Exception {
         BackupCalls.Rules rules = new BackupCalls.Rules(
-                only, List.of(exclude), false, false, Duration.ofSeconds(60), Duration.ofSeconds(60));
+                only, List.of(exclude), false, false, Duration.ofSeconds(60), Duration.ofSeconds(60), false);
         return backups.take(
                 new BackupCalls.Take("f", "db", repository, rules, new BackupCalls.Keep(2, 0), earlier), volume);
     }
@@ -71,7 +73,8 @@ class AgentBackupsTest {
     private Path restore(long number) throws IOException {
         Path target = Files.createTempDirectory(folder, "restored");
         limitedTo = backups.restore(
-                new BackupCalls.Restore(new VolumeCalls.Write("f", "db", null, false, false, ""), repository, number),
+                new BackupCalls.Restore(
+                        new VolumeCalls.Write("f", "db", null, false, false, ""), repository, number, marks),
                 target);
         return target;
     }
@@ -125,6 +128,25 @@ class AgentBackupsTest {
         assertThat(restored.resolve("disk")).hasSameBinaryContentAs(volume.resolve("disk"));
         assertThat(shell(restored, "stat -c %Y disk")).isEqualTo("1000000000");
         assertThat(Long.parseLong(shell(restored, "du -k disk | cut -f 1"))).isLessThan(1024);
+    }
+
+    @Test
+    @SlowTest
+    void marksARestoredVolumeWithoutFollowingALinkAndSavesNoWholeVolumeInPlaceOfANeededDump() throws Exception {
+        Path outside = folder.resolve("outside");
+        Files.createSymbolicLink(volume.resolve(BackupCalls.Restore.MARK), outside);
+        take(List.of());
+        marks = true;
+
+        assertThat(restore(1).resolve(BackupCalls.Restore.MARK)).isEmptyFile();
+        assertThat(outside).doesNotExist();
+
+        Duration minute = Duration.ofMinutes(1);
+        BackupCalls.Rules rules = new BackupCalls.Rules(List.of("copy"), List.of(), true, false, minute, minute, true);
+        assertThatThrownBy(() -> backups.take(
+                        new BackupCalls.Take("f", "db", repository, rules, new BackupCalls.Keep(2, 0), earlier),
+                        volume))
+                .hasMessageContaining("its task does not run");
     }
 
     @Test

@@ -29,12 +29,18 @@ public final class DataVolumes {
         return scheduler
                 .volumes(VolumeOperations::inventory)
                 .thenApplyAsync(inventory -> Stream.concat(
-                                inventory.volumes().stream()
-                                        .filter(one -> !one.location().doomed())
-                                        .map(one -> volume(inventory, one)),
+                                of(inventory),
                                 scheduler.snapshot().root().allApps().values().stream()
                                         .flatMap(DataVolumes::external))
                         .toList());
+    }
+
+    /** Leaves out the volumes whose data is in the backups of another one. */
+    static Stream<DataVolume> of(VolumeOperations.Inventory inventory) {
+        return inventory.volumes().stream()
+                .filter(one -> !one.location().doomed())
+                .filter(one -> !FirstVolume.covers(one))
+                .map(one -> volume(inventory, one));
     }
 
     private static DataVolume volume(VolumeOperations.Inventory inventory, VolumeOperations.Known known) {
@@ -80,23 +86,26 @@ public final class DataVolumes {
         return SINGLE.in(user.labels()).equals("true");
     }
 
-    /**
-     * An instance that is alone loses the label that limits backups to such. While further instances are leaving, the
-     * first one still has data that needs them.
-     */
+    /** An instance that is alone is saved as a whole, and without the dump that it would write for several. */
     private static Map<String, String> labels(RunSpec user, VolumeLocation at, VolumeOperations.Inventory inventory) {
-        if (!isSingleOnly(user)) {
-            return user.labels();
-        }
-        boolean alone = user.instances() == 1
-                && at.index() == 0
-                && inventory.volumes().stream()
-                        .filter(other -> other.location().app().equals(at.app()))
-                        .allMatch(other ->
-                                other.location().index() == 0 || other.tasks().isEmpty());
         Map<String, String> labels = new HashMap<>(user.labels());
-        labels.remove("SLIPWAY_BACKUP_OFF");
-        labels.put("SLIPWAY_BACKUP_SINGLE", String.valueOf(!alone));
+        if (isSingleOnly(user)) {
+            labels.remove("SLIPWAY_BACKUP_OFF");
+            labels.put("SLIPWAY_BACKUP_SINGLE", String.valueOf(!isAlone(user, at, inventory)));
+        } else if (FirstVolume.savesAll(user) && isAlone(user, at, inventory)) {
+            labels.put("SLIPWAY_BACKUP_EXCLUDE", labels.getOrDefault("SLIPWAY_BACKUP_ONLY", ""));
+            labels.keySet()
+                    .removeAll(List.of("SLIPWAY_BACKUP_BY_FIRST", "SLIPWAY_BACKUP_BEFORE", "SLIPWAY_BACKUP_ONLY"));
+        }
         return labels;
+    }
+
+    /** While further instances are leaving or stopped, the first one still has data that needs them. */
+    private static boolean isAlone(RunSpec user, VolumeLocation at, VolumeOperations.Inventory inventory) {
+        return user.instances() <= 1
+                && at.index() == 0
+                && FirstVolume.others(inventory, at).stream()
+                        .allMatch(
+                                other -> user.instances() == 1 && other.tasks().isEmpty());
     }
 }

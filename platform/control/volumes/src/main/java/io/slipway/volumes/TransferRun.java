@@ -3,6 +3,8 @@ package io.slipway.volumes;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.catalogue.Label;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class TransferRun extends TransferCore {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
+    private static final Label MARK = Labels.named("SLIPWAY_BACKUP_MARK");
 
     private final Transfer.Order order;
     private final VolumeCatalog.Found found;
@@ -157,8 +160,7 @@ final class TransferRun extends TransferCore {
                     throw new ApiError(
                             409,
                             user.id() + " has " + user.instances() + " nodes, and its backups are from when it had"
-                                    + " one, so they would contradict the others. Replace a lost node; to go back to"
-                                    + " the backup, install the service again with one node, and restore then");
+                                    + " one, so they would contradict the others. Update its package first");
                 });
         requireNoBlockers(volume, () -> chooseFolder(volume, target -> unpack(volume, target)));
     }
@@ -236,9 +238,20 @@ final class TransferRun extends TransferCore {
         close(writing);
         if (order.backup() == null) {
             end(true, "");
+        } else if (item.known() != null && FirstVolume.savesAll(item.known())) {
+            decide("forgetLost", all -> forgetLost(all, target), forgotten -> end(true, ""));
         } else {
             ask(new Effect.Find(target.app(), target.agentId().value()), now -> end(true, dumpWarning(target, now)));
         }
+    }
+
+    /** The other instances start empty, and copy the data of the first. */
+    private static List<VolumeLocation> forgetLost(VolumeOperations all, VolumeLocation first) {
+        return FirstVolume.others(all.inventory(), first).stream()
+                .map(VolumeOperations.Known::location)
+                .filter(VolumeLocation::lost)
+                .map(all::remove)
+                .toList();
     }
 
     private static String dumpWarning(VolumeLocation restored, VolumeCatalog.Found now) {
@@ -484,8 +497,10 @@ final class TransferRun extends TransferCore {
             inventory.volumes().stream()
                     .filter(source -> source.location().origin().equals(backup.origin()))
                     .forEach(source -> source.users().forEach(review::checkVolumesOf));
+            Stream.ofNullable(known).forEach(one -> FirstVolume.requireRestorable(inventory, one));
+            boolean mark = known != null && known.users().stream().anyMatch(user -> MARK.isOn(user.labels()));
             ask(new Effect.FindBackup(backup), repository -> {
-                BackupCalls.Restore restore = new BackupCalls.Restore(write, repository, backup.number());
+                BackupCalls.Restore restore = new BackupCalls.Restore(write, repository, backup.number(), mark);
                 open(Agent.of(volume), "restore", restore, then);
             });
         });

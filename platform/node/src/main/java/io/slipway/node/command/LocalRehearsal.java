@@ -159,7 +159,7 @@ public final class LocalRehearsal implements Rehearsal {
                         .number();
                 VolumeCalls.Write write = new VolumeCalls.Write("", row.id(), null, false, false, "");
                 List<String> only = backups.restore(
-                        new BackupCalls.Restore(write, here(stored.repositoryOf(number)), number),
+                        new BackupCalls.Restore(write, here(stored.repositoryOf(number)), number, false),
                         Files.createDirectory(folder));
                 String note = only.isEmpty() ? "" : "it has only " + String.join(", ", only) + ", which was not loaded";
                 return new Volume(name, Outcome.RESTORED, newest, note);

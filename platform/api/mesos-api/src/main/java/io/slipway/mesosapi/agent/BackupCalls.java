@@ -72,6 +72,7 @@ public final class BackupCalls {
      * @param elsewhere whether {@code only} may be meant for another volume of the same app
      * @param pause the longest pause of its tasks; zero forbids one
      * @param timeout of each command in a task
+     * @param dumpOnly whether the whole volume is of no use, so that the backup fails if no command has run
      */
     public record Rules(
             List<String> only,
@@ -79,7 +80,8 @@ public final class BackupCalls {
             boolean prepared,
             boolean elsewhere,
             Duration pause,
-            Duration timeout) {}
+            Duration timeout,
+            boolean dumpOnly) {}
 
     /**
      * Keeps so many of the newest backups, and the last one of so many days that have one.
@@ -132,8 +134,14 @@ public final class BackupCalls {
     /** @param damage empty if all backups of the repository are intact */
     public record Finding(String damage) {}
 
-    /** {@code /volumes/restore}: as {@link VolumeCalls.Write}, with a backup in place of the input. */
-    public record Restore(VolumeCalls.Write write, Repository repository, long number) {}
+    /**
+     * {@code /volumes/restore}: as {@link VolumeCalls.Write}, with a backup in place of the input.
+     *
+     * @param mark whether the volume gets the empty file {@link #MARK}, which its user deletes
+     */
+    public record Restore(VolumeCalls.Write write, Repository repository, long number, boolean mark) {
+        public static final String MARK = "slipway-restored";
+    }
 
     /**
      * The response of {@code /volumes/check} to a {@link Location}.

@@ -84,7 +84,7 @@ final class VolumeBackupRestore extends ApiCommand {
             consent.require(
                     context(),
                     () -> steps.stream()
-                            .map(step -> "  " + text(step) + "\n")
+                            .map(step -> "  " + text(step) + note(step.target()) + "\n")
                             .collect(Collectors.joining("", "", "Restore this data, and restart its users?")),
                     "nothing was restored");
         }
@@ -200,6 +200,10 @@ final class VolumeBackupRestore extends ApiCommand {
                 .with("origin", step.target().origin())
                 .with("host", host)
                 .with("snapshot", step.snapshot().json());
+    }
+
+    private static String note(DataVolume volume) {
+        return volume.note().isEmpty() ? "" : " (" + volume.note() + ")";
     }
 
     private String text(Step step) {

@@ -62,7 +62,9 @@ public record DataVolume(
         if (isExcluded(wasOff)) {
             return "its definition switches backups off";
         }
-        return values("SINGLE").allMatch("true"::equals) ? "with several instances it gets no backups" : "";
+        return values("SINGLE").allMatch("true"::equals)
+                ? "with several instances it gets no backups; update its package"
+                : "";
     }
 
     /** Returns whether its owner has said that it needs no backups. */
@@ -75,8 +77,11 @@ public record DataVolume(
         return values("OWN").filter(place -> !place.isEmpty()).findFirst();
     }
 
-    /** Returns why its backups may not fit to those of other volumes; empty if it has none beside it, or a dump. */
+    /** Returns how its backups concern other volumes; empty if they do not. */
     String caveat() {
+        if (isByFirst()) {
+            return "it has the data of all instances, and a restore takes all of them back";
+        }
         return several && values("ONLY").allMatch(String::isBlank)
                 ? "saved at another moment than the other volumes of its app; if they must fit together, save a dump"
                 : "";
@@ -98,7 +103,12 @@ public record DataVolume(
                 values("BEFORE").anyMatch(command -> !command.isBlank()),
                 several,
                 Collections.min(seconds("PAUSE")),
-                Collections.max(seconds("TIMEOUT")));
+                Collections.max(seconds("TIMEOUT")),
+                isByFirst());
+    }
+
+    private boolean isByFirst() {
+        return values("BY_FIRST").anyMatch("true"::equals);
     }
 
     private Stream<String> values(String name) {
