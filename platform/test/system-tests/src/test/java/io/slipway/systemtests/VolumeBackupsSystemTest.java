@@ -213,6 +213,7 @@ class VolumeBackupsSystemTest {
         loseEverything(folder.resolve("first.backup"));
         cli("backup volume restore --lost --yes");
         awaitOutput("20190", "service", "cassandra", "shell", "--", "-e", "SELECT sum(a) FROM k.t");
+        awaitOutput("repair (serial) COMPLETE", "service", "cassandra", "plan", "show", "repair");
     }
 
     @Test
@@ -306,10 +307,16 @@ class VolumeBackupsSystemTest {
             writer.awaitProgress();
         }
         assertThat(slipway.json("/system/v1/backups/data").path("volumes").findValuesAsText("skipped"))
-                .containsExactly("true", "true", "true");
-        assertThat(slipway.cli("backup", "volume", "restore", "/kafka", "--instance", "0", "--yes")
-                        .err())
-                .contains("has 3 nodes");
+                .containsExactly("false");
+        aBackupOfOneNodeReturnsIntoThree();
+    }
+
+    private void aBackupOfOneNodeReturnsIntoThree() {
+        cli("service kafka topic create later --partitions 1");
+        assertThat(cli("backup volume restore /kafka --snapshot 1 --yes")).contains("from backup 1");
+        awaitOutput("added replicas to", "app", "log", "/kafka", "--instance", "0", "--lines", "5000");
+        assertThat(cli("service kafka topic list")).contains("orders").doesNotContain("later");
+        assertThat(cli("service kafka topic describe orders")).contains("3 replicas of each partition");
     }
 
     private String brokers() {

@@ -20,6 +20,7 @@ import io.slipway.universe.kafka.operation.KafkaOperations;
 import io.slipway.universe.kafka.operation.QuorumMember;
 import io.slipway.universe.kafka.operation.RemovedNodes;
 import io.slipway.universe.kafka.operation.ReplicaGrowth;
+import io.slipway.universe.kafka.quorum.HistoryWatch;
 import io.slipway.universe.kafka.quorum.KafkaIds;
 import io.slipway.universe.kafka.quorum.Quorum;
 import io.slipway.universe.kafka.quorum.QuorumFile;
@@ -80,6 +81,7 @@ public final class KafkaNode {
         QuorumMember member = new QuorumMember(node.quorumNode(), broker, quorum, DATA, System.out);
         BrokerProbe probe = new BrokerProbe(
                 broker, node.index(), Duration.ofSeconds(node.catchUpSeconds()), member::obstacle, Clock.system());
+        HistoryWatch history = new HistoryWatch();
         HealthServer health = HealthServer.start(
                 node.host(),
                 healthPort,
@@ -88,7 +90,9 @@ public final class KafkaNode {
                         "/contents",
                         body -> probe.contents(),
                         QuorumState.PATH,
-                        body -> file.state().json()));
+                        body -> file.state().json(),
+                        HistoryWatch.PATH,
+                        history::ask));
         Supplier<Discovery> discovery = () -> Discovery.ofTask(environment, System.err);
         Map<String, NodeOperation> operations =
                 OnceServing.all(probe::hasCaughtUp, KafkaOperations.of(broker, node.index(), probe::hasServed));
@@ -104,17 +108,26 @@ public final class KafkaNode {
         operations.put("has-left", leaving::hasLeft);
         OperationServer.serve(health, environment, node.appId(), node.index(), operations);
         GracefulShutdown.onSigterm(environment, node.appId(), node.index(), leaving);
+        applySettings(node, broker);
+        format(node, access, file);
+        NodeBackups backups =
+                new NodeBackups(node, access.security().fingerprint().orElse(""), DATA, discovery);
+        backups.restore(
+                () -> new OnceServing(probe::hasCaughtUp, growth::run).run(Map.of(), (done, total, unit) -> {}));
+        history.start(node.quorumNode(), DATA, discovery);
+        member.keep();
+        ConsoleServer.start(backups.addedTo(new TopicConsole(broker), broker, disk));
+        new DiskGuard(broker, node.index(), LOGS, disk, Clock.system(), System.out).start(probe::hasServed);
+        return access.arguments(CONFIGURATION);
+    }
+
+    private static void applySettings(NodeSettings node, BrokerConnection broker) {
         ClusterSettings.minInSync(node.more()).ifPresent(value -> {
             Daemons.start("cluster-settings", () -> ClusterSettings.apply(broker, ClusterSettings.MIN_IN_SYNC, value));
         });
         if (node.controllers() == 1 && node.index() == 0) {
             Daemons.start("single-node", () -> ClusterSettings.apply(broker, ReplicaGrowth.LIMITED, "true"));
         }
-        format(node, access, file);
-        member.keep();
-        ConsoleServer.start(new TopicConsole(broker));
-        new DiskGuard(broker, node.index(), LOGS, disk, Clock.system(), System.out).start(probe::hasServed);
-        return access.arguments(CONFIGURATION);
     }
 
     private static void format(NodeSettings node, NodeAccess access, QuorumFile file)
@@ -137,14 +150,7 @@ public final class KafkaNode {
      */
     static void prepareStorage(String clusterId, Path metadata, List<String> options, PrintStream out)
             throws IOException, ReflectiveOperationException {
-        if (Files.exists(metadata)) {
-            String found = properties(metadata).getProperty("cluster.id", "");
-            if (!found.equals(clusterId)) {
-                throw new IllegalStateException(
-                        "the data in " + metadata.toAbsolutePath().getParent() + " belongs to the Kafka cluster"
-                                + " '" + found + "' of another app, expected '" + clusterId + "'. Give this app a"
-                                + " volume of its own");
-            }
+        if (isFormatted(clusterId, metadata)) {
             return;
         }
         List<String> format = new ArrayList<>(List.of(
@@ -159,6 +165,21 @@ public final class KafkaNode {
         if (!Integer.valueOf(0).equals(exit)) {
             throw new IllegalStateException("cannot format the storage; see the lines above");
         }
+    }
+
+    /** @throws IllegalStateException if the data belongs to another cluster */
+    static boolean isFormatted(String clusterId, Path metadata) throws IOException {
+        if (Files.exists(metadata)) {
+            String found = properties(metadata).getProperty("cluster.id", "");
+            if (!found.equals(clusterId)) {
+                throw new IllegalStateException(
+                        "the data in " + metadata.toAbsolutePath().getParent() + " belongs to the Kafka cluster"
+                                + " '" + found + "' of another app, expected '" + clusterId + "'. Give this app a"
+                                + " volume of its own");
+            }
+            return true;
+        }
+        return false;
     }
 
     private static Properties properties(Path file) throws IOException {

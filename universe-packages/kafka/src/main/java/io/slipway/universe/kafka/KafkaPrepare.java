@@ -1,11 +1,14 @@
 package io.slipway.universe.kafka;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
 import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.discovery.shutdown.NodeScript;
+import io.slipway.universe.kafka.backup.RestoredVolume;
 import io.slipway.universe.kafka.operation.KafkaOperations;
+import io.slipway.universe.kafka.quorum.KafkaIds;
 import io.slipway.universe.kafka.quorum.Quorum;
 import io.slipway.universe.kafka.quorum.QuorumFile;
 import io.slipway.universe.kafka.quorum.QuorumStart;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Finds the other nodes and writes {@code conf/server.properties} and {@code conf/log4j2.xml} into the task's sandbox.
@@ -84,18 +88,31 @@ public final class KafkaPrepare {
             PrintStream progress)
             throws IOException {
         QuorumFile file = new QuorumFile(data);
+        Supplier<Discovery> discovery = () -> Discovery.ofTask(environment, progress);
+        QuorumStart start = new QuorumStart(
+                node.quorumNode(), data, address -> KafkaOperations.voters(access.broker(address)), progress);
+        RestoredVolume volume = new RestoredVolume(data);
+        boolean restored = node.index() == 0 && volume.isPending();
+        boolean copy = restored && volume.keepOnlyCopy();
+        if (restored) {
+            // What this node cannot start from must not cost the others their data.
+            KafkaNode.isFormatted(KafkaIds.cluster(node.appId()), data.resolve("logs/meta.properties"));
+            access.checkPassword(data.resolve("slipway-access"));
+            start.restored(copy, Clock.system().now());
+        }
         HealthServer server = HealthServer.start(
                 node.host(),
                 healthPort,
                 () -> Optional.of("the node is waiting for the others"),
                 Map.of(QuorumState.PATH, body -> file.state().json()));
         try {
-            return new QuorumStart(
-                            node.quorumNode(),
-                            data,
-                            address -> KafkaOperations.voters(access.broker(address)),
-                            progress)
-                    .await(() -> Discovery.ofTask(environment, progress));
+            if (restored) {
+                start.awaitFollowers(discovery);
+                if (!copy) {
+                    volume.accept();
+                }
+            }
+            return start.await(discovery);
         } finally {
             server.close();
         }

@@ -1,6 +1,7 @@
 package io.slipway.universe.kafka.disk;
 
 import io.slipway.universe.discovery.TaskSettings;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -24,5 +25,12 @@ public record DiskLimits(int cordonPercent, int fullPercent, int volumeMb) {
         task.throwIfAny();
         // A broker is spared new replicas at the latest when producers are stopped.
         return new DiskLimits(cordon == OFF ? OFF : Math.min(cordon, full), full, volume);
+    }
+
+    /** Whether the disk of this folder is so far from all limits that it can hold what the broker does not need. */
+    public boolean hasSpareRoom(Path folder) {
+        long size = volumeMb > 0 ? (long) volumeMb << 20 : folder.toFile().getTotalSpace();
+        int limit = Math.min(cordonPercent, fullPercent) - DiskLevel.DISTANCE;
+        return folder.toFile().getUsableSpace() > size / OFF * (OFF - limit);
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * correct. Their number never changes.
  */
 final class FixedVoters {
-    private static final String NAME = "slipway-voters";
+    static final String NAME = "slipway-voters";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration TIMEOUT_WITH_SAVED = Duration.ofSeconds(60);
 

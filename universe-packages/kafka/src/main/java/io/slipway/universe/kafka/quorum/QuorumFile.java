@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * <p>Data without this file has a static quorum: that of an earlier version of the package. Thread-safe.
  */
 public final class QuorumFile {
-    private static final String NAME = "slipway-quorum";
+    static final String NAME = "slipway-quorum";
 
     private final Path data;
 
@@ -99,7 +99,7 @@ public final class QuorumFile {
     /** What other nodes may know. */
     public QuorumState state() {
         Content content = read();
-        return new QuorumState(content.stage(), content.controllers());
+        return new QuorumState(content.stage(), content.controllers(), new History(data).number());
     }
 
     /** Whether the members of the quorum can change. */

@@ -66,15 +66,38 @@ final class QuorumPeers {
         return peers;
     }
 
+    /** The {@link History} of node 0; 0 if that does not answer. */
+    long historyOfFirst(AppState app) {
+        return app.instances().stream()
+                .filter(instance ->
+                        instance.index() == 0 && instance.port("health").isPresent())
+                .flatMap(instance -> state(instance).stream())
+                .mapToLong(QuorumState::history)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Makes the {@link HistoryWatch} of these nodes look. */
+    void remind(AppState app, List<Integer> ids) {
+        app.instances().stream()
+                .filter(instance -> ids.contains(instance.index())
+                        && instance.port("health").isPresent())
+                .forEach(instance -> get(instance, HistoryWatch.PATH));
+    }
+
     private Optional<QuorumState> state(Instance instance) {
+        return get(instance, QuorumState.PATH).flatMap(QuorumState::parse);
+    }
+
+    private Optional<byte[]> get(Instance instance, String path) {
         String address =
                 "http://" + instance.host() + ":" + instance.port("health").orElse(0);
         try {
             HttpResponse.Full response = connections
                     .computeIfAbsent(address, base -> new NetworkTransport(URI.create(base), TIMEOUT, TIMEOUT))
-                    .send(HttpRequest.get(QuorumState.PATH))
+                    .send(HttpRequest.get(path))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            return response.status() == 200 ? QuorumState.parse(response.body()) : Optional.empty();
+            return response.status() == 200 ? Optional.of(response.body()) : Optional.empty();
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         } catch (InterruptedException e) {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ public final class QuorumStart {
     private final QuorumNode node;
     private final QuorumFile file;
     private final FixedVoters fixed;
+    private final History history;
     private final QuorumPeers peers;
     private final Function<String, OptionalInt> voters;
     private final PrintStream progress;
@@ -48,9 +50,50 @@ public final class QuorumStart {
         this.node = node;
         this.file = new QuorumFile(data);
         this.fixed = new FixedVoters(data, progress);
+        this.history = new History(data);
         this.peers = new QuorumPeers(node);
         this.voters = voters;
         this.progress = progress;
+    }
+
+    /**
+     * Begins a new {@link History} on the restored volume of node 0. Call it before others can ask for the state.
+     *
+     * @param copy whether the volume has a copy to found a quorum with, in place of Kafka's own files
+     * @throws IllegalStateException if these files need the data of other nodes
+     */
+    public void restored(boolean copy, Instant now) {
+        if (copy) {
+            file.write(new Content(Stage.DYNAMIC, Storage.FOUND, true, List.of(node.voter())));
+        }
+        Content own = file.read();
+        if (own.stage() == Stage.EMPTY
+                || own.controllers().stream().anyMatch(voter -> voter.id() > 0)
+                || (own.stage() == Stage.STATIC && fixed.count(2) > 1)) {
+            throw new IllegalStateException("the restored backup has only the files of one of several nodes. The other"
+                    + " nodes are unchanged; restore an earlier backup, or replace this node");
+        }
+        history.set(Math.max(now.toEpochMilli(), history.number() + 1));
+    }
+
+    /** Blocks until all other nodes have set aside their data from before the restore. */
+    public void awaitFollowers(Supplier<Discovery> discovery) {
+        discovery.get().await(node.appId(), "the other nodes to follow the restore", TIMEOUT, (app, waited) -> {
+            List<Peer> others = peers.ask(app);
+            if (newest(others) > history.number()) {
+                history.set(newest(others) + 1);
+            }
+            List<Integer> late = others.stream()
+                    .filter(peer -> peer.history() != history.number())
+                    .map(Peer::id)
+                    .toList();
+            peers.remind(app, late);
+            return Optional.of(app).filter(any -> late.isEmpty());
+        });
+    }
+
+    private static long newest(List<Peer> peers) {
+        return peers.stream().mapToLong(Peer::history).max().orElse(0);
     }
 
     /**
@@ -59,6 +102,10 @@ public final class QuorumStart {
      * @throws DiscoveryException if the other nodes are not ready in time
      */
     public Quorum await(Supplier<Discovery> discovery) throws IOException {
+        if (node.id() > 0 && file.read().stage() != Stage.EMPTY) {
+            Optional.ofNullable(present(discovery))
+                    .ifPresent(app -> history.follow(peers.historyOfFirst(app), progress));
+        }
         Content own = file.read();
         if (own.stage() == Stage.DYNAMIC) {
             return dynamic(own, discovery);
@@ -68,9 +115,7 @@ public final class QuorumStart {
         }
         Starts starts;
         try {
-            starts = discovery
-                    .get()
-                    .await(node.appId(), "the other nodes", TIMEOUT, (app, waited) -> decide(app, file.read()));
+            starts = discovery.get().await(node.appId(), "the other nodes", TIMEOUT, (app, waited) -> decide(app));
         } catch (DiscoveryException e) {
             throw waitsFor.isEmpty() ? e : new DiscoveryException(e.getMessage() + "; " + waitsFor);
         }
@@ -103,17 +148,14 @@ public final class QuorumStart {
                         .equals(Optional.of(known));
     }
 
-    private Optional<Starts> decide(AppState app, Content own) {
+    private Optional<Starts> decide(AppState app) {
         List<Peer> others = peers.ask(app);
+        history.follow(newest(others), progress);
         Decision decision = StartRule.decide(
-                node.id(),
-                new QuorumState(own.stage(), own.controllers()),
-                node.controllers(),
-                QuorumPeers.controllers(node, app),
-                others);
+                node.id(), file.state(), node.controllers(), QuorumPeers.controllers(node, app), others);
         if (decision instanceof Prepares prepares) {
             file.write(new Content(Stage.FOUNDING, Storage.FOUND, true, prepares.controllers()));
-            return decide(app, file.read());
+            return decide(app);
         }
         if (decision instanceof Waits waits) {
             if (!waits.reason().equals(waitsFor)) {
@@ -123,6 +165,13 @@ public final class QuorumStart {
             return Optional.empty();
         }
         Starts starts = (Starts) decision;
+        if (starts.data() == Storage.JOIN
+                && history.number() > 0
+                && counted(app).isEmpty()) {
+            // An unclean election must not find this empty broker before the restored one.
+            waitsFor = "no other broker answers";
+            return Optional.empty();
+        }
         return starts.stage() == Stage.STATIC && starts.controllers().isEmpty() ? counted(app) : Optional.of(starts);
     }
 

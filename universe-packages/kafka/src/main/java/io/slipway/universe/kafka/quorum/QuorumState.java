@@ -11,8 +11,9 @@ import java.util.Optional;
  *
  * @param stage how far the node is
  * @param controllers the controllers that it knows, by id
+ * @param history the number of its {@link History}
  */
-public record QuorumState(Stage stage, List<Voter> controllers) {
+public record QuorumState(Stage stage, List<Voter> controllers, long history) {
     /** Where nodes serve it, at their health port. */
     public static final String PATH = "/quorum";
 
@@ -33,10 +34,16 @@ public record QuorumState(Stage stage, List<Voter> controllers) {
         controllers = List.copyOf(controllers);
     }
 
+    /** That of a cluster that was never restored. */
+    public QuorumState(Stage stage, List<Voter> controllers) {
+        this(stage, controllers, 0);
+    }
+
     /** As JSON, for other nodes. */
     public String json() {
         return Json.object()
                 .with("stage", stage.name())
+                .with("history", history)
                 .with(
                         "controllers",
                         Json.texts(controllers.stream().map(Voter::toString).toList()))
@@ -53,7 +60,8 @@ public record QuorumState(Stage stage, List<Voter> controllers) {
             return Arrays.stream(Stage.values())
                     .filter(stage -> stage.name().equals(name))
                     .findFirst()
-                    .map(stage -> new QuorumState(stage, controllers));
+                    .map(stage -> new QuorumState(
+                            stage, controllers, json.get("history").number(0)));
         } catch (JsonException | IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -64,6 +64,10 @@ final class StartRule {
         boolean is(Stage stage) {
             return state.filter(known -> known.stage() == stage).isPresent();
         }
+
+        long history() {
+            return state.map(QuorumState::history).orElse(0L);
+        }
     }
 
     /**
@@ -73,9 +77,13 @@ final class StartRule {
      * @param own what its data says
      * @param wanted how many controllers there shall be; the nodes with the lowest ids are controllers
      * @param present the controllers that have an address now, by id, with this node
-     * @param peers all other nodes, also those that should exist
+     * @param all the other nodes, also those that should exist
      */
-    static Decision decide(int id, QuorumState own, int wanted, Map<Integer, Voter> present, List<Peer> peers) {
+    static Decision decide(int id, QuorumState own, int wanted, Map<Integer, Voter> present, List<Peer> all) {
+        // The data of a node that has not yet followed a restore is of no use, and neither is its answer.
+        List<Peer> peers = all.stream()
+                .map(peer -> peer.history() < own.history() ? new Peer(peer.id(), Optional.empty()) : peer)
+                .toList();
         Optional<Peer> served = find(peers, Stage.DYNAMIC);
         return switch (own.stage()) {
             case DYNAMIC -> new Starts(Stage.DYNAMIC, Storage.KEEP, List.of());
@@ -121,7 +129,7 @@ final class StartRule {
         if (own.stage() == Stage.EMPTY || !own.controllers().equals(founders)) {
             return new Prepares(founders);
         }
-        QuorumState ready = new QuorumState(Stage.FOUNDING, founders);
+        QuorumState ready = new QuorumState(Stage.FOUNDING, founders, own.history());
         List<Peer> late = peers.stream()
                 .filter(peer -> peer.id() < wanted && peer.id() != id)
                 .filter(peer -> !Objects.equals(peer.state().orElse(null), ready))
