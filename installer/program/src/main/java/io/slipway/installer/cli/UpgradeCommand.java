@@ -57,6 +57,7 @@ final class UpgradeCommand extends ReleaseCommand {
                 session.releases().upgrade(fresh);
             });
             clearOldReleases(session);
+            session.provideResticIfUsed(); // a schedule of an earlier release may have gained volumes
             session.noteFormat();
         }
     }
