@@ -8,7 +8,10 @@ import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +30,7 @@ class PostgresBackupsSystemTest {
     private PostgresBackups backups;
 
     @Test
-    void restoresGoBackAndForthAndLoseNothingWhenTheyFail() {
+    void restoresGoBackAndForthAndLoseNothingWhenTheyFail() throws IOException {
         Commands.run("chmod", "755", location.toString());
         try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:2;mem:2048;disk:20000")) {
             db = Postgres.install(cluster, "shop/db");
@@ -36,6 +39,12 @@ class PostgresBackupsSystemTest {
             assertThat(backups.refused("backup")).contains("--set backup.location=");
             db.update("backup.location=" + location, "postgresql.capture=app");
             String first = backups.awaitHistories(1).get(0);
+            assertThat(Commands.run(
+                            "sh",
+                            "-c",
+                            "head -c 8 \"$0\"/shop/db/_encrypted/backup/*/backup.info",
+                            location.toString()))
+                    .isEqualTo("Salted__");
             String task = cluster.running("shop/db").get(0).path("id").asText();
 
             db.sql("app", "INSERT INTO t VALUES (2)");
@@ -62,7 +71,31 @@ class PostgresBackupsSystemTest {
         }
     }
 
-    private void copiesIntoANewService() {
+    @Test
+    void backupsFromBeforeTheKeyStillRestore() {
+        Commands.run("chmod", "755", location.toString());
+        try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:2;mem:2048;disk:20000")) {
+            db = new Postgres(cluster, "postgresql");
+            backups = new PostgresBackups(db);
+            db.cli("package", "install", "postgresql", "--package-version=0.3.0", "--set=backup.location=" + location);
+            db.awaitDeployment();
+            db.sql("app", "CREATE TABLE t (n int PRIMARY KEY); INSERT INTO t VALUES (1)");
+            backups.run("backup");
+            List<String> plain = backups.all("backup");
+            assertThat(location.resolve("postgresql/_encrypted")).doesNotExist();
+
+            db.update();
+            db.sql("app", "INSERT INTO t VALUES (2)");
+            backups.run("backup");
+            assertThat(location.resolve("postgresql/_encrypted")).isNotEmptyDirectory();
+            assertThat(backups.all("backup")).hasSizeGreaterThan(plain.size()).containsAll(plain);
+
+            backups.run("restore", "backup=" + plain.getLast());
+            assertThat(backups.rows()).isEqualTo("{1}");
+        }
+    }
+
+    private void copiesIntoANewService() throws IOException {
         String named = "backup=" + backups.all("backup").get(0);
         db.sql("app", "INSERT INTO t VALUES (4)");
         String idle = backups.now();
@@ -71,6 +104,9 @@ class PostgresBackupsSystemTest {
 
         PostgresBackups copy =
                 new PostgresBackups(Postgres.install(db.slipway(), "copy", "backup.location=" + location));
+        assertThat(copy.refused("restore", "from=shop/db", idle)).contains("copy/source-backup-key");
+        Path key = Files.writeString(folder.resolve("key"), db.cli("secret", "get", "shop/db/backup-key"));
+        db.cli("secret", "create", "copy/source-backup-key", "--value-file", key.toString());
         copy.run("restore", "from=shop/db", idle);
         assertThat(copy.rows()).isEqualTo("{3,4}");
         assertThat(copy.db().password("app")).isNotEqualTo(db.password("app"));
@@ -81,9 +117,9 @@ class PostgresBackupsSystemTest {
 
     private void damagedBackupsChangeNothing(String history, String time) {
         String cut = "find \"$0\" -type f \\( -name '*.lz4' -o -path '*/bundle/*' \\) -exec truncate -s 100 {} +";
-        Commands.run("sh", "-c", cut, location + "/shop/db/archive/" + history);
+        Commands.run("sh", "-c", cut, location + "/shop/db/_encrypted/archive/" + history);
         assertThat(backups.refused("restore", time)).contains("nothing was changed");
-        Commands.run("sh", "-c", cut, location + "/shop/db/backup/" + history);
+        Commands.run("sh", "-c", cut, location + "/shop/db/_encrypted/backup/" + history);
         assertThat(backups.refused("restore", time)).contains("pgbackrest failed");
         assertThat(backups.rows()).isEqualTo("{3,4}");
     }

@@ -48,6 +48,7 @@ public final class CassandraPrepare {
                     ? JoinStatus.serveWhile(environment, node.host(), () -> membership.join(rack, discovery))
                     : membership.restart(rack, discovery);
             start.replaces().ifPresent(lost -> RepairMark.in(data).set(true));
+            RepairMark.in(data).noteRestore(node.isSingle());
             boolean autoRepair = AutoRepair.decide(
                     start.autoRepair().isPresent() ? start.autoRepair() : AutoRepair.saved(data), node.autoRepair());
             AutoRepair.save(data, autoRepair);

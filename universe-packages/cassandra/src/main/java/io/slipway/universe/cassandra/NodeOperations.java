@@ -31,7 +31,7 @@ record NodeOperations(StorageService storage, Peers peers, CqlProbe probe, Path 
         all.putAll(maintenance.all());
         all.putAll(new BackupOperations(
                         new LocalDatabase(storage, tables, maintenance, Clock.system()),
-                        new BackupSettings(environment),
+                        new BackupSettings(environment, node.appId(), data),
                         node.appId(),
                         peers,
                         data)

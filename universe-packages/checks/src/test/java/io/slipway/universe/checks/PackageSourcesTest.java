@@ -306,9 +306,19 @@ class PackageSourcesTest {
     @ParameterizedTest
     @CsvSource({"'', '', 1", "a, '', 2", "'', c, 2", "a, c, 3"})
     void postgresqlTakesItsKeyBesideOtherSecrets(String account, String credentials, int secrets) throws IOException {
-        String options = "{'service':{'account-token':'" + account + "'},'backup':{'key':'k','credentials':'"
-                + credentials + "'}}";
+        String options = "{'service':{'account-token':'" + account + "'},'backup':{'key':'k','location':'/b',"
+                + "'credentials':'" + credentials + "'}}";
         assertThat(PackageSource.named("postgresql").render(options).path("secrets"))
+                .hasSize(secrets);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', false, 1", "a, '', false, 2", "'', c, false, 2", "'', '', true, 2", "a, c, true, 4"})
+    void cassandraTakesItsKeyBesideOtherSecrets(String account, String credentials, boolean login, int secrets)
+            throws IOException {
+        String options = "{'service':{'account-token':'" + account + "'},'security':{'login':" + login
+                + "},'backup':{'location':'/b','credentials':'" + credentials + "'}}";
+        assertThat(PackageSource.named("cassandra").render(options).path("secrets"))
                 .hasSize(secrets);
     }
 }

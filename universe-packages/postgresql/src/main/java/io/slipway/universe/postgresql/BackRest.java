@@ -7,8 +7,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +20,7 @@ import java.util.stream.Stream;
 final class BackRest {
     private static final String S3 = "s3://";
     private static final String CIPHER = "REPO1_CIPHER_TYPE";
+    private static final String PASSPHRASE = "REPO1_CIPHER_PASS";
     private static final String SECRET_KEY = "REPO1_S3_KEY_SECRET";
 
     private final NodeSettings node;
@@ -44,13 +49,51 @@ final class BackRest {
         options.put("REPO1_RETENTION_FULL_TYPE", "time");
         options.put("REPO1_RETENTION_FULL", task.text("POSTGRESQL_BACKUP_KEEP_DAYS", "14"));
         if (task.text("POSTGRESQL_BACKUP_ENCRYPTED", "false").equals("true")) {
-            options.put(CIPHER, "aes-256-cbc");
-            options.put(
-                    "REPO1_CIPHER_PASS", task.required("POSTGRESQL_BACKUP_KEY").strip());
+            encrypt(task.required("POSTGRESQL_BACKUP_KEY"));
         }
         if (location.startsWith(S3)) {
             useBucket(task);
         }
+    }
+
+    /** @param passphrase empty for the repository that has no encryption */
+    private BackRest(BackRest other, Optional<String> passphrase) {
+        this.node = other.node;
+        this.programs = other.programs;
+        this.location = other.location;
+        options.putAll(other.options);
+        options.keySet().removeAll(List.of(CIPHER, PASSPHRASE));
+        passphrase.ifPresent(this::encrypt);
+    }
+
+    private void encrypt(String passphrase) {
+        options.put(CIPHER, "aes-256-cbc");
+        options.put(PASSPHRASE, passphrase.strip());
+    }
+
+    /** Returns the same for the backups of a service with this key. */
+    BackRest withKey(String passphrase) {
+        return new BackRest(this, Optional.of(passphrase));
+    }
+
+    /** Returns this, and the same for the backups from before the service had a key. */
+    List<BackRest> repositories() {
+        return options.containsKey(CIPHER) ? List.of(this, new BackRest(this, Optional.empty())) : List.of(this);
+    }
+
+    /** Returns the backups in all {@link #repositories}. */
+    Catalog wholeCatalog(String service) {
+        return new Catalog(repositories().stream()
+                .flatMap(one -> one.catalog(service).backups().stream())
+                .sorted(Comparator.comparing(Catalog.Backup::finished))
+                .toList());
+    }
+
+    /** Returns those of the {@link #repositories} that have such a backup. */
+    List<BackRest> having(String service, Predicate<Catalog.Backup> backup) {
+        return repositories().stream()
+                .filter(one -> one.catalog(service).last(backup).isPresent())
+                .toList();
     }
 
     private void useBucket(TaskSettings task) throws IOException {

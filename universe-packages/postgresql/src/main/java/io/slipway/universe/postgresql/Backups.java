@@ -149,7 +149,7 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
         String history = values.getOrDefault("history", "");
         String service = folders.node().service();
         String present = role.fresh().history().id();
-        List<String> earlier = backRest.catalog(service).backups().stream()
+        List<String> earlier = backRest.wholeCatalog(service).backups().stream()
                 .map(one -> one.history().id())
                 .filter(id -> !id.equals(present))
                 .distinct()
@@ -158,8 +158,11 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
             throw new IllegalArgumentException(
                     "history is '" + history + "', expected one of the earlier histories: " + earlier);
         }
-        backRest.run(service, history, folders.node().volume(), "stop");
-        backRest.run(service, history, folders.node().volume(), "stanza-delete", "--force");
+        for (BackRest one :
+                backRest.having(service, backup -> backup.history().id().equals(history))) {
+            one.run(service, history, folders.node().volume(), "stop");
+            one.run(service, history, folders.node().volume(), "stanza-delete", "--force");
+        }
         return "deleted the backups of the history " + history;
     }
 }

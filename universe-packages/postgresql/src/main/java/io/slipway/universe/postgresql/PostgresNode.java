@@ -64,7 +64,7 @@ public final class PostgresNode {
         upkeep = new Upkeep(role, etcd, accounts, folders, membership, patroni);
         backups = new Backups(folders, role, etcd, backRest, sql, Schedule.read(task), clock);
         Arrival arrival = new Arrival(node, role, upkeep, cluster, clock);
-        restore = new Restore(folders, role, etcd, backRest, sql, arrival, clock);
+        restore = new Restore(folders, role, etcd, backRest, secrets, sql, arrival, clock);
         upgrade = new Upgrade(folders, role, etcd, patroni, backRest, sql, arrival);
         departure = new Departure(folders, membership, patroni);
         task.throwIfAny();
@@ -228,7 +228,7 @@ public final class PostgresNode {
                 "show-backups",
                 (values, progress) -> Reports.list(
                         "backups",
-                        backups.backRest().catalog(node.service()).backups().stream()
+                        backups.backRest().wholeCatalog(node.service()).backups().stream()
                                 .map(Catalog.Backup::json)));
     }
 }

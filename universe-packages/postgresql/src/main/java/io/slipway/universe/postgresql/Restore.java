@@ -13,7 +13,15 @@ import java.util.Optional;
  * The plan {@code restore}. It recovers and checks a backup beside the present data, and only then makes that the new
  * {@link History} of all nodes. So one that fails changes nothing. It needs etcd, but no running database.
  */
-record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql sql, Arrival arrival, Clock clock) {
+record Restore(
+        DataFolders folders,
+        Role role,
+        Etcd etcd,
+        BackRest backRest,
+        ServiceSecrets secrets,
+        Sql sql,
+        Arrival arrival,
+        Clock clock) {
     /** The key with the id of a replaced history whose last commits may not be in the archive. */
     static final String UNARCHIVED = "/unarchived";
 
@@ -24,15 +32,49 @@ record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
             if (request.copy()) {
                 return fromCopy(present(), progress);
             }
-            Catalog.Target target = backRest.catalog(request.from()).target(values, clock.now());
+            BackRest source = source(request.from());
+            Catalog.Target target = catalog(source, request.from()).target(values, clock.now());
             History before = present();
             History next = before.next(clock.now(), target.base().history().version());
             progress.report(0, 2, "stages");
             archiveLatest();
-            prepare(request, target, before, new Candidate(folders, sql, next));
+            BackRest repository = source.having(request.from(), target.base()::equals).stream()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "the backup " + target.base().name() + " has just expired"));
+            prepare(
+                    request,
+                    new Recovery(repository, request.from(), target, new Candidate(folders, sql, next)),
+                    before);
             return "restored from the backup " + target.base().name() + switchTo(before, next, progress);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A service that shares the option {@code backup.key} with the other one needs no further secret. */
+    private BackRest source(String service) {
+        return service.equals(secrets.service())
+                ? backRest
+                : secrets.password(sourceKey()).map(backRest::withKey).orElse(backRest);
+    }
+
+    private String sourceKey() {
+        return secrets.service() + "/source-backup-key";
+    }
+
+    private Catalog catalog(BackRest source, String service) {
+        backRest.requireOn();
+        try {
+            return source.wholeCatalog(service);
+        } catch (IllegalStateException e) {
+            throw service.equals(secrets.service())
+                    ? e
+                    : new IllegalStateException(
+                            e.getMessage() + ". The secret " + sourceKey()
+                                    + " must have the key of that service: slipway" + " secret get " + service
+                                    + "/backup-key | slipway secret create " + sourceKey(),
+                            e);
         }
     }
 
@@ -57,12 +99,12 @@ record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
         return "restored from the copy on " + folders.node().name() + switchTo(before, next, progress);
     }
 
-    private void prepare(RestoreRules.Request request, Catalog.Target target, History before, Candidate candidate)
-            throws IOException {
+    private void prepare(RestoreRules.Request request, Recovery recovery, History before) throws IOException {
+        Candidate candidate = recovery.candidate();
         folders.deleteAfter(before);
-        RestoreRules.requireRoom("the restore", target.base().dataBytes(), folders.freeBytes());
+        RestoreRules.requireRoom("the restore", recovery.target().base().dataBytes(), folders.freeBytes());
         try {
-            new Recovery(backRest, request.from(), target, candidate).run();
+            recovery.run();
             if (request.check()) {
                 check(candidate);
             }

@@ -15,11 +15,13 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Creates the secret {@code ID/password} of a package that requires a login, with the permissions of the user. A
- * secret that exists keeps its value. Thread-safe.
+ * Creates the secret {@code ID/password} of a package that requires a login, and {@code ID/backup-key} of one that
+ * uses it, with the permissions of the user. A secret that exists keeps its value. Thread-safe.
  */
 public final class Logins {
     private static final String STORE = "/secrets/v1/secret/default/";
+    private static final String BACKUP_KEY = "/backup-key";
+    private static final String FOLDERS = "([a-z0-9][a-z0-9.-]*/)+";
     private static final int PASSWORD_BYTES = 20;
 
     private final Upstream secrets;
@@ -59,7 +61,8 @@ public final class Logins {
     List<String> missing(JsonNode rendered) {
         String id = Rendering.id(rendered);
         boolean provides = rendered.findValue(ServiceLabels.PASSWORD) != null;
-        List<String> provided = provides ? List.of(id + "/password", id + "/password-hash") : List.of();
+        List<String> provided =
+                provides ? List.of(id + "/password", id + "/password-hash", id + BACKUP_KEY) : List.of(id + BACKUP_KEY);
         return rendered.findParents("secrets").stream()
                 .flatMap(app -> app.findValuesAsText("secret").stream().map(name -> source(app, name)))
                 .map(path -> path.replaceFirst("^/", ""))
@@ -69,12 +72,21 @@ public final class Logins {
 
     /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */
     public CompletableFuture<Void> provide(Caller caller, JsonNode rendered) {
+        String key = Rendering.id(rendered).substring(1) + BACKUP_KEY;
+        return rendered.findValuesAsText("source").contains(key)
+                        && key.matches(FOLDERS + "backup-key")
+                        && !exists.test(key)
+                ? create(caller, key, ids.hex(PASSWORD_BYTES)).thenCompose(done -> providePassword(caller, rendered))
+                : providePassword(caller, rendered);
+    }
+
+    private CompletableFuture<Void> providePassword(Caller caller, JsonNode rendered) {
         String path = Rendering.id(rendered).substring(1) + "/password";
         List<String> used = rendered.findValuesAsText("source");
         // The scheduler refuses any other id, with a better message.
         if (rendered.findValue(ServiceLabels.PASSWORD) == null
                 || !used.contains(path)
-                || !path.matches("([a-z0-9][a-z0-9.-]*/)+password")) {
+                || !path.matches(FOLDERS + "password")) {
             return CompletableFuture.completedFuture(null);
         }
         return create(caller, path, ids.hex(PASSWORD_BYTES))

@@ -120,6 +120,25 @@ class ConnectedPackagesTest {
     }
 
     @Test
+    void aLocationForBackupsBringsAKeyThatNeverChanges() {
+        String location = "'backup':{'location':'/mnt/backups'}";
+        install("cassandra", "bank/cassandra", "");
+        assertThat(cosmos.secrets).isEmpty();
+        assertThat(update("bank/cassandra", location, false)).startsWith("200");
+        String key = cosmos.secrets.get("bank/cassandra/backup-key");
+        assertThat(key).hasSize(40);
+        assertThat(update("bank/cassandra", location + "," + LOGIN, false)).startsWith("200");
+        assertThat(cosmos.secrets)
+                .containsEntry("bank/cassandra/backup-key", key)
+                .containsKey("bank/cassandra/password");
+
+        install("postgresql", "bank/db", location);
+        assertThat(marathon.apps.get("/bank/db").path("secrets").findValuesAsText("source"))
+                .containsExactly("bank/db/backup-key");
+        assertThat(cosmos.secrets.get("bank/db/backup-key")).hasSize(40).isNotEqualTo(key);
+    }
+
+    @Test
     void theHashFollowsThePassword() {
         install("monitoring", "bank/m", LOGIN);
         cosmos.secrets.put("bank/m/password", "another-one\n");

@@ -82,7 +82,7 @@ final class TestCosmos implements AutoCloseable {
                         new LoopbackTransport(request -> CompletableFuture.completedStage(report(request))),
                         password -> "hashed",
                         Set.of("bank", "shop")::contains,
-                        path -> !path.contains("missing")));
+                        path -> path.endsWith("/backup-key") ? secrets.containsKey(path) : !path.contains("missing")));
         log.start();
     }
 

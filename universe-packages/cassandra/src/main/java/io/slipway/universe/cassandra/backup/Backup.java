@@ -82,7 +82,7 @@ record Backup(Database database, Supplier<BackupStore> stores, String service, C
             this.archive = archive;
             this.folder = archive.filesOf(hostId);
             this.progress = progress;
-            this.present = new java.util.HashSet<>(archive.store().list(folder).keySet());
+            this.present = new java.util.HashSet<>(archive.store().reusable(folder));
             archive.latest(hostId)
                     .ifPresent(manifest -> manifest.files().forEach(file -> known.put(identity(file), file)));
         }

@@ -2,6 +2,7 @@ package io.slipway.universe.cassandra.backup;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Where backups are kept: files by key, such as {@code cassandra/files/1b3c}. A file appears complete or not at all.
@@ -13,6 +14,11 @@ public interface BackupStore extends AutoCloseable {
      * among them under a longer key, so that it can be deleted.
      */
     Map<String, Long> list(String prefix);
+
+    /** The keys among these whose files a new backup can use as they are. */
+    default Set<String> reusable(String prefix) {
+        return list(prefix).keySet();
+    }
 
     /** Copies a local file into the store. */
     void put(String key, Path file);

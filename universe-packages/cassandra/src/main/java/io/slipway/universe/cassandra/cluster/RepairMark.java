@@ -29,6 +29,15 @@ public record RepairMark(Path file) {
         write(due, List.of());
     }
 
+    /** Sets it if the agent has restored the volume, because the backups of several nodes are of different moments. */
+    public void noteRestore(boolean single) throws IOException {
+        Path restored = file.resolveSibling("slipway-restored");
+        if (Files.exists(restored) && !single) {
+            set(true);
+        }
+        Files.deleteIfExists(restored);
+    }
+
     /** Sets it for these keyspaces too. */
     void add(List<String> keyspaces) {
         if (!keyspaces.isEmpty() && !(isDue() && listed().isEmpty())) {

@@ -99,6 +99,22 @@ class BackupTest {
     }
 
     @Test
+    void theFirstBackupWithAKeyUsesNoFileOfThoseWithout() throws Exception {
+        backup(nodes.get(0), "monday");
+        EncryptedStore.Keys keys = new EncryptedStore.Keys("/cassandra", "secret", "");
+        Backup encrypted = new Backup(
+                nodes.get(0),
+                () -> new EncryptedStore(new FolderStore(location), keys, folder.resolve("scratch")),
+                "cassandra",
+                Clock.system());
+
+        assertThat(encrypted.run(Map.of("name", "tuesday"), (done, total, unit) -> {}))
+                .endsWith("8 bytes were new");
+        assertThat(encrypted.run(Map.of("name", "wednesday"), (done, total, unit) -> {}))
+                .endsWith("0 bytes were new");
+    }
+
+    @Test
     void aRepeatedBackupLeavesOnlyFilesThatABackupNeeds() throws Exception {
         FakeDatabase node = nodes.get(0);
         backup(node, "kept");

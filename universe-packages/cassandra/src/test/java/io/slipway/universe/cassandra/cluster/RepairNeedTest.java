@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.client.json.Json;
 import io.slipway.universe.discovery.operation.NodeOperation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +26,19 @@ class RepairNeedTest {
 
     private static Instant minute(int number) {
         return Instant.ofEpochSecond(60L * number);
+    }
+
+    @Test
+    void aRestoredVolumeNeedsOneRepairUnlessItsNodeIsAlone() throws IOException {
+        RepairMark mark = RepairMark.in(data);
+        Files.createFile(data.resolve("slipway-restored"));
+        mark.noteRestore(true);
+        mark.noteRestore(false);
+        assertThat(started().isDue()).isFalse();
+
+        Files.createFile(data.resolve("slipway-restored"));
+        mark.noteRestore(false);
+        assertThat(started().isDue()).isTrue();
     }
 
     @Test

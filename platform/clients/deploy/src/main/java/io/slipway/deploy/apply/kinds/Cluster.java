@@ -277,11 +277,14 @@ public final class Cluster {
         }
     }
 
-    /** The same for a package, whose tasks have to start before they can make more than its password. */
+    /** The same for a package, whose tasks have to start before they can make more than its generated secrets. */
     void requireSecretOfPackage(Declared object, String written) {
         String path = written.replaceFirst("^/", "");
         boolean own = Source.isWithin("/" + path, object.id());
-        if (own && !path.matches(".*/password(-hash)?") && !secrets().containsKey(path) && !declaresSecret(path)) {
+        if (own
+                && !path.matches(".*/(password(-hash)?|backup-key)")
+                && !secrets().containsKey(path)
+                && !declaresSecret(path)) {
             throw noSecret(object, path);
         }
         requireSecret(object, written);
