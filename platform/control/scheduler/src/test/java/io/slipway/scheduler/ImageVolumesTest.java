@@ -195,6 +195,17 @@ class ImageVolumesTest {
     }
 
     @Test
+    void anotherVolumeAtItsPathIsNotDroppedForIt() {
+        live(app("store:1", 1, "", ""));
+        Node node = volumes().get(0).node();
+        cluster.await(cluster.scheduler().volumes(all -> all.naming().create("/shop/rows", node, null, "0000abcd")));
+        live(app("store:1", 1, NAMED, ""));
+
+        assertThatThrownBy(() -> releases.dryRun(app("store:1", 1, "", "")))
+                .hasMessageContaining("without its data at /data, which is in /shop/rows");
+    }
+
+    @Test
     void aDeclarationCanBeTakenBack() {
         live(app("store:1", 1, "", ""));
         List<String> first = data();

@@ -178,7 +178,9 @@ class NamedVolumesTest {
         assertThat(volumes())
                 .hasSize(3)
                 .allMatch(one -> nodes("db").contains(one.agentId().value()));
-        deploy("db", 1, OWN);
+        assertThatThrownBy(() -> deploy("db", 1, OWN)).hasMessageContaining("without its data at archive");
+        put("db", 1, OWN, ",'labels':{'SLIPWAY_SCRATCH':'archive,files'}");
+        settle();
         assertThat(tasks("db").get(0).volumes())
                 .extracting(PersistentVolume::persistenceId)
                 .containsExactly(first);
@@ -189,7 +191,8 @@ class NamedVolumesTest {
     void anAppWithoutVolumesDoesNotDestroyThoseOfItsPredecessor() {
         deploy("db", 1, OWN);
         remove("db", false);
-        deploy("db", 1, "");
+        put("db", 1, "", ",'labels':{'SLIPWAY_SCRATCH':'data'}");
+        settle();
         remove("db", false);
         assertThat(cluster.master.destroyed()).isEmpty();
     }

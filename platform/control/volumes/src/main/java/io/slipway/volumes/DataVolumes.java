@@ -7,6 +7,7 @@ import io.slipway.marathonapi.Volume;
 import io.slipway.marathonapi.catalogue.Label;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.volumes.backups.DataNodes;
@@ -58,10 +59,20 @@ public final class DataVolumes {
                 at.isHostPath() ? DataVolume.Kind.HOST_PATH : kind,
                 new DataNodes.Node(at.agentId().value(), at.hostname()),
                 users.stream().map(user -> labels(user, at, inventory)).toList(),
-                users.stream()
-                        .anyMatch(one -> one.persistentVolumes().size()
-                                        + DataUse.of(one).named().size()
-                                > 1));
+                users.stream().anyMatch(user -> count(user, inventory) > 1));
+    }
+
+    /** The number of volumes that each instance of a definition has. */
+    private static long count(RunSpec user, VolumeOperations.Inventory inventory) {
+        long ofImages = user.images().isEmpty()
+                ? 0
+                : inventory.volumes().stream()
+                        .map(VolumeOperations.Known::location)
+                        .filter(one -> ImageVolumes.isMounted(user, one))
+                        .map(VolumeLocation::containerPath)
+                        .distinct()
+                        .count();
+        return user.persistentVolumes().size() + DataUse.of(user).named().size() + ofImages;
     }
 
     private static Stream<DataVolume> external(AppDefinition app) {

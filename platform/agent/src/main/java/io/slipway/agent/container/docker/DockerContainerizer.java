@@ -173,12 +173,7 @@ public final class DockerContainerizer implements Containerizer {
         ObjectNode request = requests.json(present.inspected());
         confined.ifPresent(container -> container.restrict(request));
         limit.accept(request);
-        request.put("Image", present.name());
-        new ImageVolumes(spec).mount(request, present.inspected());
-        if (spec.folders().stream().anyMatch(StagedVolume::isPersistent)) {
-            // Nothing reads the result of the image's own check, and it would start commands during a backup's pause.
-            request.putObject("Healthcheck").putArray("Test").add("NONE");
-        }
+        useImage(request, spec, present);
         if (GroupNetworks.holderOf(image).isEmpty()) {
             networks.choose(request, spec.id());
         }
@@ -220,6 +215,15 @@ public final class DockerContainerizer implements Containerizer {
         container.imageVolumes().complete(new ImageVolumes(spec).created(inspected));
         names.warning().ifPresent(container.warning()::complete);
         return container;
+    }
+
+    private static void useImage(ObjectNode request, ContainerSpec spec, Images.Present image) {
+        request.put("Image", image.name());
+        new ImageVolumes(spec).mount(request, image.inspected());
+        if (spec.folders().stream().anyMatch(StagedVolume::isPersistent)) {
+            // Nothing reads the result of the image's own check, and it would start commands during a backup's pause.
+            request.putObject("Healthcheck").putArray("Test").add("NONE");
+        }
     }
 
     private void startCreated(String id) throws EngineException {

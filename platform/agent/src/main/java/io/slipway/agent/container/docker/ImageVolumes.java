@@ -99,7 +99,7 @@ record ImageVolumes(ContainerSpec spec) {
         return Path.of("/").resolve(path).normalize().toString();
     }
 
-    /** Makes the removal of a container spare the volumes that its request names. Podman would delete anonymous ones. */
+    /** Makes the removal of a container spare the volumes that it asks for. Podman would delete anonymous ones. */
     static void spareMounted(ObjectNode request) {
         request.withObject("/Labels")
                 .put(

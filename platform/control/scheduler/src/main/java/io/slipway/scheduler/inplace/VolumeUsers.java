@@ -197,7 +197,7 @@ public final class VolumeUsers {
         return instance.placed().volumes().stream().map(PersistentVolume::persistenceId);
     }
 
-    /** What the task of an instance writes alone: the ids of volumes that have names or are of images, and external ones. */
+    /** What the task of an instance writes alone: the ids of named volumes, those of images, and external ones. */
     public List<String> writtenAlone(Instance instance) {
         return Stream.of(
                         ownIds(instance)

@@ -28,7 +28,7 @@ public final class ImageVolumes {
 
     /** Returns whether the tasks of this definition get the volume without asking. */
     public static boolean isMounted(RunSpec spec, VolumeLocation volume) {
-        if (!volume.isOfImage() || !volume.app().equals(spec.id())) {
+        if (!volume.app().equals(spec.id()) || !volume.isOfImage()) {
             return false;
         }
         String path = path(volume);

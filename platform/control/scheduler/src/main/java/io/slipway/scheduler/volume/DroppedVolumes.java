@@ -9,6 +9,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.template.MountTemplate;
 import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.scheduler.inplace.VolumeUsers;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.volume.MountedVolumes.Mounted;
 import java.util.List;
@@ -36,6 +37,11 @@ record DroppedVolumes(MountedVolumes volumes) {
                         .forEach(one -> had.put(MountedVolumes.path(one), one)));
         Map<String, Mounted> now = volumes.mounts(app);
         List<VolumeLocation> kept = volumes.of(app);
+        // An earlier volume of its image would come to light there, with older data.
+        now.values()
+                .removeIf(mount -> mount.volume()
+                        .filter(one -> ImageVolumes.isMounted(app, one))
+                        .isPresent());
         return had.entrySet().stream()
                 .filter(one -> !now.containsKey(one.getKey())
                         && !kept.contains(one.getValue())
