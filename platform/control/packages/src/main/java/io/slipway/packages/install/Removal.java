@@ -100,8 +100,8 @@ public final class Removal {
                 .filter(CleanRemoval::isSupported)
                 .findFirst()
                 .map(app -> services.cleanUp(clean, caller, app, wipe))
-                .orElseGet(() ->
-                        services.delete(caller, installed, wipe).thenCompose(unused -> tearDown(caller, installed)));
+                .orElseGet(
+                        () -> services.delete(caller, installed, wipe).thenCompose(_ -> tearDown(caller, installed)));
     }
 
     /**
@@ -148,7 +148,7 @@ public final class Removal {
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         for (String name : installed.frameworkNames()) {
             if (!name.equals(scheduler)) {
-                done = done.thenCompose(unused -> tearDown(caller, name));
+                done = done.thenCompose(_ -> tearDown(caller, name));
             }
         }
         return done;
