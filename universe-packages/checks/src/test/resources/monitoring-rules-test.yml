@@ -1,8 +1,8 @@
 # For 'promtool test rules'. Each rule has a case in which it fires, and one in which it does not.
 rule_files:
-  - ../../../../packages/M/monitoring/1/files/cluster-rules.yml
-  - ../../../../packages/M/monitoring/1/files/problem-rules.yml
-  - ../../../../packages/M/monitoring/1/files/pipeline-rules.yml
+  - ../../../../packages/M/monitoring/2/files/cluster-rules.yml
+  - ../../../../packages/M/monitoring/2/files/problem-rules.yml
+  - ../../../../packages/M/monitoring/2/files/pipeline-rules.yml
 tests:
   - name: someone is told when alerts on data cannot fire
     interval: 1m

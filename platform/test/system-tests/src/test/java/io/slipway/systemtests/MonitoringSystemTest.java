@@ -185,7 +185,7 @@ class MonitoringSystemTest {
         List<String> queries = new ArrayList<>();
         for (String name : List.of("cluster", "nodes", "workloads")) {
             JsonNode board = Slipway.JSON.readTree(
-                    Checkout.path("universe-packages/packages/M/monitoring/1/files/grafana-" + name + ".json")
+                    Checkout.path("universe-packages/packages/M/monitoring/2/files/grafana-" + name + ".json")
                             .toFile());
             queries.addAll(board.findValuesAsText("expr"));
             board.findValuesAsText("query").stream()

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SystemTest
 @Needs(Need.PROMETHEUS)
 class DataAlertsTest {
-    private static final Path FILES = Checkout.path("universe-packages/packages/M/monitoring/1/files");
+    private static final Path FILES = Checkout.path("universe-packages/packages/M/monitoring/2/files");
     private static final String INVALID = "ALERTS{alertname='SlipwayDataRulesInvalid'}";
 
     @TempDir

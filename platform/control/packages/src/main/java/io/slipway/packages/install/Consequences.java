@@ -45,8 +45,9 @@ public final class Consequences {
     public CompletableFuture<List<String>> ofUpdate(
             Caller caller, Installed installed, StoredData data, JsonNode before, JsonNode after) {
         ObjectNode values = data.values(after);
+        List<String> expired = data.expired(before, after);
         if (values.equals(data.values(before))) {
-            return CompletableFuture.completedFuture(List.of());
+            return CompletableFuture.completedFuture(expired);
         }
         String app = installed.keeper(data);
         return ask(caller, app, values)
@@ -55,7 +56,9 @@ public final class Consequences {
                         .map(JsonNode::asText)
                         .toList())
                 .exceptionally(failure -> List.of("an unknown amount of data, because " + app
-                        + " cannot say what these options delete (" + reason(failure) + ")"));
+                        + " cannot say what these options delete (" + reason(failure) + ")"))
+                .thenApply(deletes ->
+                        Stream.concat(expired.stream(), deletes.stream()).toList());
     }
 
     /** What a wipe {@code deletes} and {@code keeps} in other services. Fails if the wipe could not be done. */

@@ -65,6 +65,17 @@ class ConsequencesTest {
     }
 
     @Test
+    void soDoesAShorterPeriod() {
+        cosmos.post("/package/install", "install", 2, "{\"packageName\":\"monitoring\",\"packageVersion\":\"0.3.0\"}");
+        String update =
+                "{\"appId\":\"monitoring\",\"replace\":false,\"options\":{\"prometheus\":{\"retention\":\"%s\"}}}";
+
+        assertThat(cosmos.service("update", update.formatted("2w")).text())
+                .contains("DeletesData", "the samples of Prometheus that are between 2w and 15d old");
+        assertThat(cosmos.service("update", update.formatted("1y")).status()).isEqualTo(200);
+    }
+
+    @Test
     void onlyAnAnswerShowsThatNothingIsDeleted() {
         for (HttpResponse answer : List.of(
                 HttpResponse.message(503, "down"), HttpResponse.text(404, "no"), HttpResponse.json(200, "{}"))) {
