@@ -120,8 +120,11 @@ record Mounts(
                 continue;
             }
             mounted.add(path);
+            boolean ofDatabase = ImageFacts.byName(image.name()).dataFolders().contains(path)
+                    && !service.get(Service.EXTENSION).has("autoscale");
             if (kept.contains(path)
-                    || (mount.isExclusive() && !draft.get("everyNode").flag(false))) {
+                    || ((mount.isExclusive() || ofDatabase)
+                            && !draft.get("everyNode").flag(false))) {
                 volumes().anonymous(mount);
                 draft.label(
                         IMAGE_LABEL,

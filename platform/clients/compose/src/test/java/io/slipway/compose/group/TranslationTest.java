@@ -179,6 +179,13 @@ class TranslationTest {
         assertThat(plain(apps(after("db: {image: unknown}"), "db: {image: mysql}")
                         .get(0)))
                 .doesNotContain("persistent");
+        assertThat(plain(apps(TEAM, "db: {image: elasticsearch, scale: 2}").get(0)))
+                .as("its image has no VOLUME")
+                .contains("persistent");
+        assertThat(plain(apps(TEAM, "db: {image: mysql, x-slipway: {scratch: [/var/lib/mysql]}}")
+                        .get(0)))
+                .contains("SLIPWAY_SCRATCH:/var/lib/mysql")
+                .doesNotContain("persistent", "named");
         assertThat(plain(apps(TEAM, "db: {image: mysql, x-slipway: {movable: true}}")
                         .get(0)))
                 .doesNotContain("persistent");
@@ -411,7 +418,6 @@ class TranslationTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "image: mysql, scale: 2 | /var/lib/mysql is lost whenever it restarts",
                 "image: i, volumes: ['/etc/localtime:/etc/localtime:ro'] | the variable TZ",
                 "image: i, environment: [A = b] | write NAME=VALUE",
                 "image: i, ports: [{target: 1, published: 81, mode: host}] | 'host' has no effect",
