@@ -201,9 +201,12 @@ public final class SchemaProgram {
     private String warnings() {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         Keyspace keyspace = opened;
-        report.put("critical", keyspace != null && isDamaged(keyspace));
+        report.put(
+                "critical",
+                (keyspace != null && isDamaged(keyspace)) || keeper.loss().isPresent());
         Stream.of(
                         damage.stream().toList(),
+                        keeper.loss().stream().toList(),
                         migrationWarnings,
                         watch.warnings(),
                         retentionWarnings,

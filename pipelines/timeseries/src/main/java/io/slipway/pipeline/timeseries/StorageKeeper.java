@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.chunks.BlockCheck;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.serving.Response;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,7 @@ final class StorageKeeper {
     private final Duration keepReplaced;
     private volatile @Nullable PointStore store;
     private volatile List<String> warnings = List.of();
+    private volatile Optional<String> loss = Optional.empty();
 
     StorageKeeper(Settings settings) {
         compactAfter = Duration.ofSeconds(settings.number("COMPACT_AFTER_SECONDS", 600, 1, 86_400));
@@ -48,6 +51,7 @@ final class StorageKeeper {
     void run(Program program) {
         Upkeep upkeep = store().upkeep(compactAfter, keepReplaced);
         upkeep.findMerges(store().losses());
+        BlockCheck blocks = upkeep.blockCheck();
         Duration pause = Collections.min(List.of(SHARED_PAUSE, compactAfter.dividedBy(2)));
         long pausesToRun =
                 Collections.min(List.of(MAX_PAUSE, compactAfter.dividedBy(2))).dividedBy(pause);
@@ -55,6 +59,7 @@ final class StorageKeeper {
         for (long pauses = 0; !program.isStopping(); pauses++) {
             try {
                 if (pauses % pausesToRun == 0) {
+                    loss = blocks.run(); // first, because a lost block can fail a compaction
                     upkeep.run();
                     warnings = List.of();
                     failures = 0;
@@ -74,6 +79,11 @@ final class StorageKeeper {
     /** For the list of problems. */
     List<String> warnings() {
         return warnings;
+    }
+
+    /** The critical problem of points that Cassandra has lost. */
+    Optional<String> loss() {
+        return loss;
     }
 
     /** {@code GET /storage}. */

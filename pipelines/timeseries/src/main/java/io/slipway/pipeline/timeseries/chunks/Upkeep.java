@@ -154,6 +154,11 @@ public final class Upkeep {
         });
     }
 
+    /** Returns a new search for lost blocks. */
+    public BlockCheck blockCheck() {
+        return new BlockCheck(tables, cleaner.clock());
+    }
+
     /** The number of buckets with work left. */
     public long unsettled() {
         LogView view = shared.view();

@@ -50,6 +50,10 @@ class ChunkStorageTest {
                 .toList();
     }
 
+    private BlockCheck blockCheck() {
+        return chunks.upkeep(Duration.ZERO, Duration.ZERO).blockCheck();
+    }
+
     private void loseBlocks(Segment.State state) {
         tables.manifest(PlainMap.TRACK, BUCKET).segments().stream()
                 .filter(segment -> segment.state() == state)
@@ -64,6 +68,7 @@ class ChunkStorageTest {
         chunks.upkeep(Duration.ZERO, Duration.ofHours(1)).run();
         loseBlocks(Segment.State.READY);
         assertThatThrownBy(this::values).hasMessageContaining("metric m in the 28 days from 1970-01-01");
+        assertThat(blockCheck().run()).as("nothing is lost").isEmpty();
 
         store.compact();
 
@@ -74,13 +79,18 @@ class ChunkStorageTest {
     void reportsLostBlocksUntilTheirBucketIsDeleted() {
         store.write(point(1, 1));
         store.compact();
+        assertThat(blockCheck().run()).isEmpty();
         loseBlocks(Segment.State.SETTLED);
         store.compact();
         assertThatThrownBy(this::values).hasMessageContaining("is missing");
+        BlockCheck check = blockCheck();
+        assertThat(check.run()).get().asString().contains("lost points of metric m in the 28 days from 1970-01-01");
+        assertThat(check.run()).as("between its passes").isPresent();
 
         store.delete("m", -5, Bucket.LENGTH_MS, Selection.ANY_SERIES);
 
         assertThat(values()).isEmpty();
+        assertThat(check.run()).isEmpty();
     }
 
     @Test
