@@ -1,6 +1,7 @@
 package io.slipway.universe.postgresql;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonException;
 import io.slipway.runtime.text.S3Region;
 import io.slipway.universe.discovery.TaskSettings;
 import java.io.IOException;
@@ -160,6 +161,11 @@ final class BackRest {
     }
 
     Catalog catalog(String service) {
-        return Catalog.of(Json.parse(run(service, "", node.volume(), "info", "--output=json")));
+        try {
+            return Catalog.of(Json.parse(run(service, "", node.volume(), "info", "--output=json")));
+        } catch (JsonException e) { // pgBackRest prints what a wrong key has made of a file
+            throw new IllegalStateException(
+                    "cannot read the backups of " + service + ": they are damaged, or have another key", e);
+        }
     }
 }
