@@ -2,11 +2,13 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.files.FileTree;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,45 @@ class PostgresVolumesSystemTest {
                     "the first copy",
                     () -> plans.rows().equals("{1}") && db.show("warnings").isEmpty());
             awaitThree();
+        }
+    }
+
+    @Test
+    @Needs({Need.POSTGRESQL, Need.RESTIC})
+    void threeNodesReturnFromTheScheduleAfterTheLossOfAllHosts() throws IOException {
+        String key = folder.resolve("key").toString();
+        String state = folder.resolve("first.backup").toString();
+        String node;
+        try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:2;mem:2048;disk:40000")) {
+            db = Postgres.install(cluster, "db", "node.count=3");
+            db.sql("app", "CREATE TABLE t AS SELECT 1 n");
+            assertThat(db.cli(
+                            "backup",
+                            "schedule",
+                            "--to",
+                            folder.resolve("store").toString(),
+                            "--key-file",
+                            key))
+                    .contains("3 of 3 backed up");
+            db.cli("backup", "fetch", "--output", state);
+            node = cluster.json("/mesos/slaves").at("/slaves/0/id").asText();
+            db.cli(
+                    "restore",
+                    state,
+                    "--key-file",
+                    key,
+                    "--home",
+                    folder.resolve("second").toString());
+        }
+        TaskProcesses.endAllBelow(folder);
+        FileTree.delete(folder.resolve("home"));
+
+        try (Slipway cluster = Slipway.up(folder.resolve("second"), "--resources", "cpus:2;mem:2048;disk:40000")) {
+            db = new Postgres(cluster, "db");
+            db.cli("node", "remove", "--force", "--yes", node);
+            db.cli("backup", "volume", "restore", "--lost", "--yes");
+            awaitThree();
+            assertThat(new PostgresBackups(db).rows()).isEqualTo("{1}");
         }
     }
 
