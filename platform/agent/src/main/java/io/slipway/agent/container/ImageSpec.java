@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param options for its settings of the kernel
  * @param files the config files to mount, by their paths on the host
  * @param gpus how many GPUs it gets
+ * @param inherited the paths of the volumes that it only has because an earlier task's image had them
  */
 public record ImageSpec(
         String name,
@@ -29,7 +30,8 @@ public record ImageSpec(
         @Nullable String group,
         TaskOptions options,
         Map<Path, TaskFile> files,
-        int gpus) {
+        int gpus,
+        List<String> inherited) {
     /** Where the container sees its sandbox, as in Mesos. */
     public static final String SANDBOX = "/mnt/mesos/sandbox";
 }

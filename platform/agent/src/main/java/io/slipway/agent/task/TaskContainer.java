@@ -277,7 +277,8 @@ final class TaskContainer {
         TaskInfo task = record.task();
         return Optional.ofNullable(task.container())
                 .filter(info -> info.image() == null && info.hasOwnNetwork())
-                .map(info -> new ImageSpec("", info, null, task.taskId(), namespace(), task.options(), Map.of(), 0));
+                .map(info -> new ImageSpec(
+                        "", info, null, task.taskId(), namespace(), task.options(), Map.of(), 0, List.of()));
     }
 
     private ContainerSpec spec() {
@@ -306,7 +307,8 @@ final class TaskContainer {
                         task.options(),
                         services.secretFiles()
                                 .mounted(record.containerId(), task.options().files()),
-                        (int) task.resources().amount(Resources.GPUS));
+                        (int) task.resources().amount(Resources.GPUS),
+                        imageVolumes.inherited());
         ContainerSpec spec = new ContainerSpec(
                 record.containerId(),
                 services.checkpoints().folder(record.containerId()),

@@ -9,6 +9,7 @@ import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,11 @@ final class TaskImageVolumes {
     /** It has the form of the ids that the scheduler gives. The id of a task starts with that of its app. */
     private String id(String path, String engine) {
         TaskInfo task = record.task();
+        String image = String.valueOf(Objects.requireNonNull(task.container()).image());
         String index = task.command().environment().getOrDefault("SLIPWAY_INSTANCE_INDEX", "");
         return task.taskId().value().replaceFirst("^(.*)\\.(instance|marathon)-.*", "$1")
-                + "#" + ImageVolume.MARK + ImageVolume.flat(task.group() == null ? path : task.name() + ":" + path)
+                + "#" + ImageVolume.MARK + ImageVolume.shortName(image) + ":"
+                + ImageVolume.flat(task.group() == null ? path : task.name() + ":" + path)
                 + "#" + (index.matches("\\d{1,9}") ? index : "0")
                 + "-" + Sha256.of(engine).substring(0, 8);
     }
@@ -69,6 +72,16 @@ final class TaskImageVolumes {
         } catch (IOException e) {
             LOG.warn("cannot note volume {}; the next listing does that: {}", volume.id(), e.toString());
         }
+    }
+
+    /** Returns the paths at which the task has volumes of earlier images, which its definition does not declare. */
+    List<String> inherited() {
+        return Stream.ofNullable(record.task().container())
+                .flatMap(container -> container.mounts().stream())
+                .filter(mount -> mount.source() instanceof ContainerInfo.Source.Named named
+                        && named.name().equals(named.id()))
+                .map(ContainerInfo.Mount::containerPath)
+                .toList();
     }
 
     /** Returns the container with these volumes, for a start after its end. */

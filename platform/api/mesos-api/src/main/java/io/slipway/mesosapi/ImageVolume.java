@@ -19,7 +19,7 @@ public record ImageVolume(String path, String id, String engine) {
     /** The label of an app or pod with the paths whose content it does not need again, separated by commas. */
     public static final String SCRATCH_LABEL = "SLIPWAY_SCRATCH";
 
-    /** In an id, what precedes the path. */
+    /** In an id, what precedes the {@link #shortName} of the first image, a colon and the path. */
     public static final String MARK = "image:";
 
     private static final String STATUS_LABEL = "SLIPWAY_IMAGE_VOLUME:";
@@ -76,6 +76,11 @@ public record ImageVolume(String path, String id, String engine) {
         String[] parts = value.split(":", -1);
         return Optional.of(parts[key.equals("tmpfs") || parts.length == 1 ? 0 : 1].replaceFirst("/+$", ""))
                 .filter(any -> key.matches("v|volume|tmpfs"));
+    }
+
+    /** Returns the name of an image without registry, owner, tag and digest. */
+    public static String shortName(String image) {
+        return image.replaceFirst("@.*", "").replaceFirst(".*/", "").replaceFirst(":.*", "");
     }
 
     /** Returns a path as ids of volumes have it. */

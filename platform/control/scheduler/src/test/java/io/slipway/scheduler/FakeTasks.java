@@ -158,7 +158,7 @@ final class FakeTasks {
         if (ImageVolume.isKept("/data", label -> info.labels().getOrDefault(label, ""))
                 && info.container().mounts().stream()
                         .noneMatch(mount -> mount.containerPath().equals("/data"))) {
-            String path = ImageVolume.MARK + (info.group() == null ? "" : info.name() + ":") + "/data";
+            String path = ImageVolume.MARK + "store:" + (info.group() == null ? "" : info.name() + ":") + "/data";
             String id = VolumeNames.id(
                     InstanceId.ofTask(info.taskId()).orElseThrow().instance().app(),
                     path,

@@ -199,7 +199,10 @@ class ImageVolumesTest {
         live(app("store:1", 1, "", ""));
         Node node = volumes().get(0).node();
         cluster.await(cluster.scheduler().volumes(all -> all.naming().create("/shop/rows", node, null, "0000abcd")));
-        live(app("store:1", 1, NAMED, ""));
+        assertThatThrownBy(() -> releases.dryRun(app("store:1", 1, NAMED, "")))
+                .as("as after a typing error in its path")
+                .hasMessageContainingAll("without its data at /data", "declare a new named volume there");
+        live(app("store:1", 1, NAMED, SCRATCH));
 
         assertThatThrownBy(() -> releases.dryRun(app("store:1", 1, "", "")))
                 .hasMessageContaining("without its data at /data, which is in /shop/rows");
@@ -243,6 +246,10 @@ class ImageVolumesTest {
                 .hasMessageContaining("hides what the volume /data of /shop/db has there");
         assertThatThrownBy(() -> releases.dryRun("{'id':'/shop/db','cmd':'db'}"))
                 .hasMessageContaining("without its data at /data");
+        assertThatThrownBy(() -> releases.dryRun(app("store:1", 2, "", ",'labels':{'SLIPWAY_MOVABLE':'true'}")))
+                .hasMessageContaining("without its data at /data");
+        assertThatThrownBy(() -> releases.dryRun(app("store:1", 2, "", ",'constraints':[['hostname','IS','far']]")))
+                .hasMessageContainingAll("which has the data of instance 0", "slipway volume move");
         assertThatThrownBy(() -> releases.start("'strategy':'blue-green',", app("store:2", 2, "", "")))
                 .hasMessageContainingAll("cannot run in two versions", "VOLUME /data");
     }
@@ -258,6 +265,25 @@ class ImageVolumesTest {
         assertThat(releases.dryRun(app("plain:2", 1, "", "").replace("/db", "/web"))
                         .warnings())
                 .isEmpty();
+    }
+
+    @Test
+    void soIsOneThatIsRenamedInTwoSteps() {
+        live(app("store:1", 1, "", ""));
+        remove(false);
+
+        assertThatThrownBy(() -> releases.dryRun(app("store:2", 1, "", "").replace("/db", "/orders")))
+                .hasMessageContainingAll(
+                        "/shop/orders would start with an empty volume at /data", "/shop/db still exists");
+        live(app("plain:2", 1, "", "").replace("/db", "/web"));
+    }
+
+    @Test
+    void soIsARenamedContainer() {
+        live(definition("pod", "store:1", 1));
+
+        assertThatThrownBy(() -> releases.dryRun(definition("pod", "store:1", 1).replace("'b'", "'c'")))
+                .hasMessageContaining("the volume b:/data of /shop/db");
     }
 
     @Test

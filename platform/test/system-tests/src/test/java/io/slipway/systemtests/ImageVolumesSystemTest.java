@@ -35,10 +35,11 @@ class ImageVolumesSystemTest {
     private Path folder;
 
     private ContainerCluster cluster;
+    private Path archive;
 
     private void start(Path program) throws IOException {
         cluster = new ContainerCluster(folder, program);
-        Path archive = TestImages.pack(folder.resolve("store"));
+        archive = TestImages.pack(folder.resolve("store"));
         Commands.run("sh", "-ec", "cd \"${0%/*}/root\"; mkdir db; chown 101 db; tar -cf \"$0\" .", archive.toString());
         cluster.engine.docker("import", "--change", "VOLUME /db /tmp", archive.toString(), "store:1");
     }
@@ -85,7 +86,9 @@ class ImageVolumesSystemTest {
         start(Slipway.LAUNCHER);
         deploy("/db", "");
         awaitStart("/db", 1);
-        assertThat(cli("volume list")).contains("db#image:~db#0-", "in-use").doesNotContain("tmp");
+        assertThat(cli("volume list"))
+                .contains("db#image:store:~db#0-", "in-use")
+                .doesNotContain("tmp");
 
         deploy("/db", "env: {A: b}");
         awaitStart("/db", 2);
@@ -121,6 +124,14 @@ class ImageVolumesSystemTest {
         assertThat(cli("volume list")).contains("named /rows");
         deploy("/db", "scratch: [/db]");
         awaitStart("/db", 1);
+
+        deploy("/moved", "");
+        Slipway.Outcome rehearsal = cluster.slipway.cli(
+                "backup", "rehearse", "--key-file", folder.resolve("key").toString());
+        assertThat(rehearsal.exitCode()).isEqualTo(1);
+        assertThat(rehearsal.out()).containsPattern("/moved.*it has no backup yet");
+        cluster.engine.docker("import", "--change", "VOLUME /new", archive.toString(), "store:1");
+        assertThat(attempt("/moved", "env: {A: b}").err()).contains("a new, empty VOLUME at /new, and none at /db");
     }
 
     @Test

@@ -35,19 +35,31 @@ record ImageVolumes(ContainerSpec spec) {
      * Adds a new volume to the request for each path that needs one.
      *
      * @param image what the engine says about the image
+     * @throws IllegalArgumentException if the image has moved its data to another path; the message is for users
      */
     void mount(ObjectNode request, JsonNode image) {
-        image.at("/Config/Volumes")
+        List<String> declared = image.at("/Config/Volumes")
                 .propertyStream()
                 .map(volume -> normal(volume.getKey()))
                 .distinct()
-                .filter(this::needsVolume)
-                .forEach(path -> ContainerRequest.addVolume(
-                        request.withObject("/HostConfig"),
-                        new ContainerInfo.Source.EngineVolume(
-                                "", prefix() + Sha256.of(path).substring(0, 8), Map.of()),
-                        path,
-                        false));
+                .toList();
+        List<String> fresh = declared.stream().filter(this::needsVolume).toList();
+        for (String earlier : Objects.requireNonNull(spec.image()).inherited()) {
+            if (!fresh.isEmpty() && !declared.contains(earlier)) {
+                throw new IllegalArgumentException("its image has a new, empty VOLUME at " + fresh.getFirst()
+                        + ", and none at " + earlier + ", where its data is. Roll back; or give that data a name with"
+                        + " 'slipway volume name', and mount it where the image expects it; or add 'scratch: ["
+                        + earlier + "]' to do without it");
+            }
+        }
+        for (String path : fresh) {
+            String name = prefix() + Sha256.of(path).substring(0, 8);
+            ContainerRequest.addVolume(
+                    request.withObject("/HostConfig"),
+                    new ContainerInfo.Source.EngineVolume("", name, Map.of()),
+                    path,
+                    false);
+        }
         spareMounted(request);
     }
 

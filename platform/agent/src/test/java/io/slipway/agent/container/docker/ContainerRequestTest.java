@@ -45,7 +45,8 @@ class ContainerRequestTest {
                 List.of(new ContainerInfo.PortMapping(31000, 80, "tcp")),
                 mounts,
                 null);
-        ImageSpec image = new ImageSpec("web", info, null, new TaskId("web.1"), null, TaskOptions.NONE, Map.of(), 0);
+        ImageSpec image =
+                new ImageSpec("web", info, null, new TaskId("web.1"), null, TaskOptions.NONE, Map.of(), 0, List.of());
         ContainerSpec spec = new ContainerSpec(
                 new ContainerId("c1"),
                 Path.of("/records"),

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,6 +71,7 @@ final class BackupRehearseCommand extends BackupVerb {
                 .findFirst()
                 .orElseThrow(() -> new CommandException("this program lacks the masters' code; run it as 'slipway'"))
                 .run(file, keyFile, source.location(), work, terminal()::note);
+        result = source.isGiven() ? result : withUnsaved(result);
         complete = result.volumes().stream().noneMatch(one -> one.outcome() == Rehearsal.Outcome.FAILED);
         Report report = new Report(chosen, backup.time(), backup.installer().isPresent(), complete, result);
         if (json()) {
@@ -77,6 +79,29 @@ final class BackupRehearseCommand extends BackupVerb {
         } else {
             print(report);
         }
+    }
+
+    /** Adds the volumes of the running cluster that are newer than its backups. */
+    private Rehearsal.Result withUnsaved(Rehearsal.Result result) {
+        Stream<Rehearsal.Volume> unsaved = client().backups().data("/").volumes().stream()
+                .filter(one -> one.state().equals("present")
+                        && !one.skipped()
+                        && one.last().isEmpty())
+                .filter(one -> result.volumes().stream()
+                        .noneMatch(seen -> seen.outcome() == Rehearsal.Outcome.FAILED
+                                && (seen.name() + " ").startsWith(one.name() + " ")))
+                .map(one -> new Rehearsal.Volume(
+                        one.title(),
+                        Rehearsal.Outcome.FAILED,
+                        Optional.empty(),
+                        "it has no backup yet; run 'slipway backup run'"));
+        return new Rehearsal.Result(
+                result.apps(),
+                result.jobs(),
+                result.secrets(),
+                result.users(),
+                result.teams(),
+                Stream.concat(result.volumes().stream(), unsaved).toList());
     }
 
     @Override

@@ -29,7 +29,7 @@ final class VolumeBackupList extends ApiCommand {
         if (json()) {
             terminal().json(Json.array(all.stream().map(Snapshot::json).toList()));
         } else if (all.isEmpty()) {
-            terminal().line("This volume has no backups.");
+            terminal().line("This volume has no backups. " + VolumeBackupRestore.EARLIER);
         } else {
             Table table = new Table("SNAPSHOT", "TAKEN", "AGE", "BYTES");
             all.forEach(one -> table.row(

@@ -40,6 +40,10 @@ import picocli.CommandLine.Option;
             "  slipway backup volume restore --lost --yes"
         })
 final class VolumeBackupRestore extends ApiCommand {
+    /** For a volume without backups, which may have replaced one that was wiped. */
+    static final String EARLIER = "Those of an earlier volume of its app are restored by"
+            + " 'slipway backup volume restore APP --from APP'.";
+
     @Mixin
     private final DataChoice choice = new DataChoice();
 
@@ -177,7 +181,7 @@ final class VolumeBackupRestore extends ApiCommand {
                         .findFirst()
                         .orElseThrow(() -> new CommandException(source.name() + " has no backup"
                                 + (snapshot == null
-                                        ? "."
+                                        ? ". " + EARLIER
                                         : " " + snapshot + "; 'slipway backup volume list' lists them."))));
     }
 

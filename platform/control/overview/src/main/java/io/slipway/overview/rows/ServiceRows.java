@@ -18,6 +18,7 @@ import io.slipway.mesosapi.HealthReport;
 import io.slipway.overview.list.Row;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
@@ -280,7 +281,10 @@ public final class ServiceRows {
                 .put("framework", snapshot.frameworkId().orElse(""))
                 .put("configuredAt", Timestamps.format(spec.versionInfo().lastConfigChangeAt()))
                 .put("resident", spec.isResident())
-                .put("mountsData", DataUse.of(spec).bindsToNodes());
+                .put(
+                        "mountsData",
+                        DataUse.of(spec).bindsToNodes()
+                                || !ImageVolumes.of(spec, snapshot.volumes()).isEmpty());
         json.put("ended", snapshot.ended(spec));
         snapshot.coverage(spec).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
         snapshot.queued(id).ifPresent(item -> json.set("queue", queue(item)));

@@ -8,10 +8,12 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.placement.Constraints;
 import io.slipway.placement.Growth;
 import io.slipway.placement.Requirements;
 import io.slipway.resources.Resources;
@@ -59,6 +61,9 @@ public final class InPlaceChanges {
         for (GroupChanges.OfApp change : changes.apps()) {
             RunSpec before = change.before();
             RunSpec after = change.after();
+            if (before != null && after != null && !before.constraints().equals(after.constraints())) {
+                refuseMisplaced(after);
+            }
             if (before != null
                     && after != null
                     && core.isStationary(before)
@@ -77,6 +82,30 @@ public final class InPlaceChanges {
             }
         }
         resized.values().forEach(app -> refuseShortage(growth, app));
+    }
+
+    /** Services with plans replace their nodes to follow a constraint. */
+    private void refuseMisplaced(RunSpec app) {
+        if (app.isOnEveryNode() || app.instances() == 0 || ServiceLabels.isUpdatedByPlan(app)) {
+            return;
+        }
+        for (Instance instance : core.instances(app.id()).stream()
+                .filter(one -> one.run() != null && one.goal().stays())
+                .limit(app.instances())
+                .toList()) {
+            Run run = instance.placed();
+            boolean bound = !data.own(app, instance).isEmpty()
+                    || DataUse.of(app).named().keySet().stream()
+                            .flatMap(name -> core.volumeTable().named(name).stream())
+                            .anyMatch(volume -> volume.agentId().equals(run.agentId()));
+            if (bound && Constraints.breaksAlone(app.constraints(), run.seat().node())) {
+                throw ValidationFailure.notValid(
+                        "/",
+                        "The constraints of " + app.id() + " exclude " + run.hostname() + ", which has the data of"
+                                + " instance " + instance.index() + ". Nothing was changed; first move that with"
+                                + " 'slipway volume move'.");
+            }
+        }
     }
 
     private static List<Object> needs(RunSpec app) {

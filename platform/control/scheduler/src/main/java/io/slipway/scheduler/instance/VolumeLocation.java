@@ -229,7 +229,8 @@ public record VolumeLocation(
     /** An id for a copy of it. */
     public String nextId(String unique) {
         String name = name();
-        String path = isOfImage() ? ImageVolume.MARK + containerPath : containerPath;
+        String path =
+                isOfImage() ? ImageVolume.MARK + VolumeNames.image(persistenceId) + ":" + containerPath : containerPath;
         return VolumeNames.id(
                 app, index == NO_INSTANCE && name != null ? NamedVolume.shortName(name) : path, index, unique);
     }

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 public final class VolumeNames {
     private static final String LINK = ".volume";
     private static final Pattern ID = Pattern.compile("[a-z0-9._-]*#(.+)#(named|\\d{1,9})-[0-9a-f]{8}");
+    private static final Pattern OF_IMAGE = Pattern.compile("[^#]*#" + ImageVolume.MARK + "([^:#]*):[^~#]*~.*");
     private static final String HIDDEN = ".volume-";
 
     private VolumeNames() {}
@@ -31,7 +32,7 @@ public final class VolumeNames {
         }
         String flat = parts.group(1);
         String path = isOfImage(id)
-                ? absolute(flat.substring(ImageVolume.MARK.length()))
+                ? absolute(flat.substring(ImageVolume.MARK.length() + image(id).length() + 1))
                 : flat.startsWith("~") ? absolute(flat) : flat;
         return Optional.of(new Parts(
                 appOf(id),
@@ -41,8 +42,12 @@ public final class VolumeNames {
 
     /** Whether this is the id of a volume that was created for the {@code VOLUME} of an image. */
     public static boolean isOfImage(String id) {
-        int path = id.indexOf('#') + 1;
-        return id.startsWith(ImageVolume.MARK, path) && id.indexOf('~', path) > 0;
+        return id.contains(ImageVolume.MARK) && OF_IMAGE.matcher(id).matches();
+    }
+
+    /** The short name of the image that such a volume was created for. */
+    public static String image(String id) {
+        return OF_IMAGE.matcher(id).replaceFirst("$1");
     }
 
     private static String absolute(String flat) {

@@ -2,9 +2,12 @@ package io.slipway.scheduler.timeline;
 
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.scheduler.instance.Endings;
+import io.slipway.scheduler.instance.ImageVolumes;
+import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +20,8 @@ import java.util.Set;
  * @param revisions newest first; at least one
  * @param ended whether its instances have run to their end
  */
-record MemberHistory(List<RunSpec> versions, List<Revision> revisions, boolean ended, int instances) {
+record MemberHistory(
+        List<RunSpec> versions, List<Revision> revisions, boolean ended, int instances, List<VolumeLocation> volumes) {
     static MemberHistory of(SchedulerCore core, RunSpec present) {
         List<RunSpec> stored = core.trees().versions(present.id());
         List<RunSpec> versions = stored.isEmpty() ? List.of(present) : stored;
@@ -41,7 +45,8 @@ record MemberHistory(List<RunSpec> versions, List<Revision> revisions, boolean e
                 versions,
                 revisions,
                 Endings.count(present, core.instances(present.id())) > 0,
-                core.instances(present.id()).size());
+                core.instances(present.id()).size(),
+                core.volumes(present.id()));
     }
 
     String id() {
@@ -76,7 +81,9 @@ record MemberHistory(List<RunSpec> versions, List<Revision> revisions, boolean e
 
     /** In words, the first volume that it has and this revision lacks. */
     Optional<String> lostData(Revision earlier) {
-        Set<String> kept = earlier.data();
+        Set<String> kept = new HashSet<>(earlier.data());
+        // A version that does not declare the volume of its image gets it all the same.
+        ImageVolumes.of(earlier.spec(), volumes).forEach(volume -> kept.addAll(volume.names()));
         return present().data().stream()
                 .filter(one -> !kept.contains(one))
                 .findFirst()

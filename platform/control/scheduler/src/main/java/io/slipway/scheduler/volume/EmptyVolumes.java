@@ -10,7 +10,10 @@ import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.ImageVolume;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeNames;
 import io.slipway.scheduler.volume.MountedVolumes.Mounted;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,8 +150,8 @@ public final class EmptyVolumes {
 
     /** The paths at which a new app would get empty volumes for the same image that an old one has data for. */
     private Stream<String> inherited(RunSpec old, RunSpec app) {
-        Set<String> images = old.images().stream().map(EmptyVolumes::repository).collect(Collectors.toSet());
-        if (app.images().stream().map(EmptyVolumes::repository).noneMatch(images::contains)) {
+        Set<String> images = old.images().stream().map(ImageVolume::shortName).collect(Collectors.toSet());
+        if (app.images().stream().map(ImageVolume::shortName).noneMatch(images::contains)) {
             return Stream.empty();
         }
         Set<String> mounted = volumes.mounts(app).keySet();
@@ -161,25 +164,43 @@ public final class EmptyVolumes {
                 .filter(path -> !mounted.contains(path) && keeps(app, path));
     }
 
-    private static String repository(String image) {
-        return image.replaceFirst("@.*", "").replaceFirst(":[^/]*$", "");
-    }
-
     /**
      * Why a new, empty volume would have the path of one that an app nearby has left, as when that is renamed in two
      * steps. A person who has given that volume a name knows of it. Packages have equal paths without being related.
      */
     Optional<String> atOrphan(Optional<RunSpec> before, RunSpec app, Predicate<VolumeLocation> used) {
-        return volumes.fresh(before, app).keySet().stream()
+        Set<String> declared = volumes.fresh(before, app).keySet();
+        return Stream.concat(declared.stream(), orphanedPaths(before, app))
                 .filter(any -> !isPackage(app))
                 .flatMap(path -> volumes.all().get().stream()
                         .filter(one -> one.name() == null && wasAt(one, app.id(), path) && !used.test(one))
+                        .filter(one -> declared.contains(path) || isOfSameImage(one, app))
                         .map(left -> app.id() + " would start with an empty volume at " + path + ", while "
                                 + describe(left) + " still exists. To keep the data, run '"
                                 + volumes.rename(left, "NAME")
                                 + "' and mount it as 'volumes: [\"NAME:" + path + "\"]'. To start without it,"
                                 + " only give it that name, or delete it with 'slipway volume remove'"))
                 .findFirst();
+    }
+
+    /** The paths at which the image of a new app has had volumes elsewhere, and would now get empty ones. */
+    private Stream<String> orphanedPaths(Optional<RunSpec> before, RunSpec app) {
+        if (before.isPresent()) {
+            return Stream.empty();
+        }
+        Set<String> mounted = volumes.mounts(app).keySet();
+        return volumes.all().get().stream()
+                .filter(one -> isOfSameImage(one, app))
+                .map(MountedVolumes::path)
+                .distinct()
+                .filter(path -> !mounted.contains(path) && keeps(app, path));
+    }
+
+    private static boolean isOfSameImage(VolumeLocation volume, RunSpec app) {
+        return volume.isOfImage()
+                && app.images().stream()
+                        .map(ImageVolume::shortName)
+                        .anyMatch(VolumeNames.image(volume.persistenceId())::equals);
     }
 
     /** A warning about the other orphans that a new volume may be meant to be. Nothing records where those were. */
@@ -238,7 +259,8 @@ public final class EmptyVolumes {
             steps.add("run " + removal);
         }
         if (creatable == null) {
-            steps.add("mount it as 'volumes: [\"" + NamedVolume.shortName(name) + ":" + empty.getKey()
+            steps.add("mount it as 'volumes: [\"" + NamedVolume.shortName(name) + ":"
+                    + (left.isOfImage() ? ImageVolumes.path(left) : empty.getKey())
                     + "\"]' in place of the new volume");
         }
         boolean replicas = volumes.own().apply(old.id()).stream().anyMatch(one -> one.index() > 0);

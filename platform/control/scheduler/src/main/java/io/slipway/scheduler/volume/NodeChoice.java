@@ -117,6 +117,14 @@ public record NodeChoice(SchedulerCore core, Fleet fleet, Set<String> defaultRol
             Household household, List<VolumeLocation> volumes, List<Node> among, String unique) {
         VolumeLocation first = volumes.get(0);
         List<Node> nodes = admitted(fleet, first.app(), among);
+        if (first.isOfImage()
+                && core.runSpec(first.app()).filter(RunSpec::isOnEveryNode).isPresent()) {
+            throw new ApiError(
+                    409,
+                    first.app() + " runs on every node, and each has a volume of its own. To read this one's backup,"
+                            + " deploy another app with a volume, and run: slipway backup volume restore APP --from '"
+                            + first.origin() + "'. Then give it up with 'slipway volume remove'");
+        }
         if (household.users().isEmpty() && volumes.stream().noneMatch(this::hasOwner)) {
             nodes = ordinary(first, nodes);
         }
