@@ -158,7 +158,7 @@ final class DockerContainer implements Container {
                 if (waited) {
                     pause();
                 }
-                JsonNode unused = engine.stream(Engine.Call.of("POST", path + "/wait"), Engine::json);
+                JsonNode _ = engine.stream(Engine.Call.of("POST", path + "/wait"), Engine::json);
             } catch (EngineException e) {
                 if (e.isNotFound()) {
                     return new ContainerExit(null, null, "its container was removed from the engine by somebody else");
@@ -194,7 +194,7 @@ final class DockerContainer implements Container {
 
     /** Ends early when the container has ended. */
     private void pause() throws InterruptedException {
-        boolean unused = ended.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        boolean _ = ended.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Servers end with 0 when their engine stops them. For an app that may end, that must not count as done. */
@@ -258,7 +258,7 @@ final class DockerContainer implements Container {
                 last = ended.getCount() == 0;
                 String query = "/logs?stdout=1&stderr=1&timestamps=1&follow=" + !last + "&since=" + output.since();
                 try {
-                    long unused = engine.stream(Engine.Call.of("GET", path + query), this::copy);
+                    long _ = engine.stream(Engine.Call.of("GET", path + query), this::copy);
                 } catch (EngineException e) {
                     if (!e.isUnanswered() && !e.isNotFound() && !last) {
                         warning.complete("its output is not copied to the sandbox: " + e.getMessage());
@@ -277,7 +277,7 @@ final class DockerContainer implements Container {
 
     private void awaitOutput(Future<?> copying) throws InterruptedException {
         try {
-            Object unused = copying.get(OUTPUT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            Object _ = copying.get(OUTPUT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("{}: the end of its output may be missing: {}", spec, e.toString());
             copying.cancel(true);
@@ -314,7 +314,7 @@ final class DockerContainer implements Container {
     private void requestStop(Duration grace) {
         Engine.Call stop = Engine.Call.of("POST", path + "/stop?t=" + (grace.toMillis() + 999) / 1000);
         try {
-            JsonNode unused = engine.within(grace.plus(Engine.TIMEOUT), stop, Engine::json);
+            JsonNode _ = engine.within(grace.plus(Engine.TIMEOUT), stop, Engine::json);
         } catch (EngineException e) {
             LOG.debug("cannot stop {}; retrying", spec, e);
         }
@@ -409,7 +409,7 @@ final class DockerContainer implements Container {
             try {
                 ObjectNode update =
                         ContainerRequest.raised(engine.get(path + "/json").path("HostConfig"), limits);
-                JsonNode unused = update.isEmpty() ? update : engine.send(Engine.Call.post(path + "/update", update));
+                JsonNode _ = update.isEmpty() ? update : engine.send(Engine.Call.post(path + "/update", update));
                 cpuMilli.accumulateAndGet(limits.cpuMilli(), Math::max);
                 raised.complete(null);
             } catch (EngineException e) {

@@ -89,7 +89,7 @@ final class SpreadCheck {
             }
             Instance source = placed.stream()
                     .filter(one -> one.placed().agentId().equals(from.agentId()))
-                    .max(Comparator.comparing(Instance::index))
+                    .max(Comparator.comparingInt(Instance::index))
                     .orElseThrow();
             Optional<Node> target = survey.replacement(app, source, true).seats().stream()
                     .map(Room.Seat::node)
