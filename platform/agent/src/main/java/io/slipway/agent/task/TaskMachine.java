@@ -327,14 +327,13 @@ final class TaskMachine {
                 actions.add(report(TaskState.TASK_KILLING, null, "stopping, grace period " + seconds(grace), true));
             }
         }
-        if (phase == Phase.AWAITING_SECRETS || phase == Phase.AWAITING_GROUP) {
-            actions.addAll(killedBeforeStart());
-        } else if (phase == Phase.FETCHING) {
-            actions.add(new TaskAction.CancelFetch());
-        } else if (phase == Phase.RUNNING || phase == Phase.DELEGATED) {
-            actions.add(new TaskAction.Stop(shortest));
+        switch (phase) {
+            case AWAITING_SECRETS, AWAITING_GROUP -> actions.addAll(killedBeforeStart());
+            case FETCHING -> actions.add(new TaskAction.CancelFetch());
+            case RUNNING, DELEGATED -> actions.add(new TaskAction.Stop(shortest));
+            default -> {} // the step that runs sees the kill when it ends
         }
-        return actions;
+        return List.copyOf(actions);
     }
 
     /** Its health or the number of failed checks has changed. */
@@ -366,7 +365,7 @@ final class TaskMachine {
                 report(TaskState.TASK_RUNNING, Reason.REASON_TASK_HEALTH_CHECK_STATUS_UPDATED, describe(report), true));
         actions.addAll(kill(policy.grace()));
         killedOnlyByCheck = true;
-        return actions;
+        return List.copyOf(actions);
     }
 
     /** Its container has a problem that does not end the task. Each is reported once. */

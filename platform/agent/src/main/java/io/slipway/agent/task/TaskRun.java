@@ -369,36 +369,27 @@ public final class TaskRun {
 
     private void perform(List<TaskAction> actions) {
         for (TaskAction action : actions) {
-            if (action instanceof TaskAction.Prepare) {
-                prepare();
-            } else if (action instanceof TaskAction.RequestSecrets) {
-                secrets.request();
-            } else if (action instanceof TaskAction.Fetch) {
-                fetch.start(container, new FetchEvents());
-            } else if (action instanceof TaskAction.CancelFetch) {
-                fetch.cancel();
-            } else if (action instanceof TaskAction.AwaitGroup) {
-                events.awaitsGroup();
-            } else if (action instanceof TaskAction.Launch) {
-                launch();
-            } else if (action instanceof TaskAction.Relaunch) {
-                recovered = false;
-                container.relaunch();
-            } else if (action instanceof TaskAction.ReportRestart restart) {
-                reports.restarted(restart.exit(), restart.cause(), machine.health(), container.running());
-            } else if (action instanceof TaskAction.Stop stop) {
-                stop(stop.grace());
-            } else if (action instanceof TaskAction.Delegate) {
-                container.delegated();
-                events.executors().delegate(this, recovered);
-            } else if (action instanceof TaskAction.StartChecks) {
-                startChecks();
-            } else if (action instanceof TaskAction.StopChecks) {
-                checks.stop();
-            } else if (action instanceof TaskAction.Report report) {
-                report(report);
-            } else {
-                throw new IllegalStateException("unknown action: " + action);
+            switch (action) {
+                case TaskAction.Prepare _ -> prepare();
+                case TaskAction.RequestSecrets _ -> secrets.request();
+                case TaskAction.Fetch _ -> fetch.start(container, new FetchEvents());
+                case TaskAction.CancelFetch _ -> fetch.cancel();
+                case TaskAction.AwaitGroup _ -> events.awaitsGroup();
+                case TaskAction.Launch _ -> launch();
+                case TaskAction.Relaunch _ -> {
+                    recovered = false;
+                    container.relaunch();
+                }
+                case TaskAction.ReportRestart restart ->
+                    reports.restarted(restart.exit(), restart.cause(), machine.health(), container.running());
+                case TaskAction.Stop stop -> stop(stop.grace());
+                case TaskAction.Delegate _ -> {
+                    container.delegated();
+                    events.executors().delegate(this, recovered);
+                }
+                case TaskAction.StartChecks _ -> startChecks();
+                case TaskAction.StopChecks _ -> checks.stop();
+                case TaskAction.Report report -> report(report);
             }
         }
     }
@@ -443,7 +434,7 @@ public final class TaskRun {
         if (admission.isDone()) {
             launchUnless(admission.join());
         } else {
-            var unused = admission.thenAccept(refusal -> threads.onLoop(() -> launchUnless(refusal)));
+            var _ = admission.thenAccept(refusal -> threads.onLoop(() -> launchUnless(refusal)));
         }
     }
 

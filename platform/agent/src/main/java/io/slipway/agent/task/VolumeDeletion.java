@@ -27,7 +27,7 @@ public final class VolumeDeletion {
 
     /** Deletes these volumes of a framework. */
     public void delete(FrameworkId frameworkId, List<String> persistenceIds) {
-        waiting.computeIfAbsent(frameworkId, unused -> new HashSet<>()).addAll(persistenceIds);
+        waiting.computeIfAbsent(frameworkId, _ -> new HashSet<>()).addAll(persistenceIds);
         deleteUnused();
     }
 

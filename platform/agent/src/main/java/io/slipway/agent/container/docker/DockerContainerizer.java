@@ -228,7 +228,7 @@ public final class DockerContainerizer implements Containerizer {
 
     private void startCreated(String id) throws EngineException {
         try {
-            JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
+            JsonNode _ = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
         } catch (EngineException e) {
             if (OpenFiles.isRefusal(e)) {
                 engine.remove(id);
@@ -380,7 +380,7 @@ public final class DockerContainerizer implements Containerizer {
     public Optional<String> fault() {
         try {
             if (EngineSockets.wasUsed(settings.state())) {
-                int unused = engine.within(PING_TIMEOUT, Engine.Call.of("GET", "/_ping"), InputStream::read);
+                int _ = engine.within(PING_TIMEOUT, Engine.Call.of("GET", "/_ping"), InputStream::read);
             }
             return Optional.empty();
         } catch (EngineException e) {

@@ -136,7 +136,7 @@ final class Engine implements AutoCloseable {
 
     private void delete(String path) throws EngineException {
         try {
-            JsonNode unused = send(Call.of("DELETE", path));
+            JsonNode _ = send(Call.of("DELETE", path));
         } catch (EngineException e) {
             if (!e.isNotFound()) {
                 throw e;
@@ -149,7 +149,7 @@ final class Engine implements AutoCloseable {
         String path = "/containers/" + container;
         try {
             if (get(path + "/json").at("/State/Running").asBoolean()) {
-                JsonNode unused = stream(Call.of("POST", path + "/wait"), Engine::json);
+                JsonNode _ = stream(Call.of("POST", path + "/wait"), Engine::json);
             }
             return !get(path + "/json").at("/State/Running").asBoolean();
         } catch (EngineException e) {

@@ -60,9 +60,8 @@ record LocalVolumes(Engine engine, DockerSettings settings, Set<ContainerId> wan
         try {
             EngineSockets.markUsed(settings);
             PauseImage.provide(engine);
-            JsonNode unused =
-                    engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(container), request));
-            boolean unusedResult = engine.within(
+            JsonNode _ = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(container), request));
+            boolean _ = engine.within(
                     COPY_TIMEOUT,
                     Engine.Call.of("GET", "/containers/" + container + "/archive?path=" + Engine.encode("/volume/.")),
                     body -> {
