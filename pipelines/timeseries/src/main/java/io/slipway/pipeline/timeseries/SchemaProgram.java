@@ -201,9 +201,9 @@ public final class SchemaProgram {
     private String warnings() {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         Keyspace keyspace = opened;
-        report.put(
-                "critical",
-                (keyspace != null && isDamaged(keyspace)) || keeper.loss().isPresent());
+        if ((keyspace != null && isDamaged(keyspace)) || keeper.loss().isPresent()) {
+            report.put("critical", true);
+        }
         Stream.of(
                         damage.stream().toList(),
                         keeper.loss().stream().toList(),

@@ -67,7 +67,8 @@ public final class ReleaseLabels {
         return with(spec, IMAGES, value.isEmpty() ? null : value);
     }
 
-    private static RunSpec with(RunSpec spec, String name, @Nullable String value) {
+    /** Returns a copy with this label, or without it if the value is null. */
+    public static RunSpec with(RunSpec spec, String name, @Nullable String value) {
         if (Objects.equals(spec.labels().get(name), value)) {
             return spec;
         }

@@ -126,7 +126,7 @@ public final class GroupTimeline {
             } else if (member.returnsTo(earlier, withoutData)) {
                 requireSecrets(earlier.spec());
                 changes.add(new MemberChange(member.id(), false, earlier.differences(member.present())));
-                specs.add(earlier.spec()
+                specs.add((withoutData ? member.withoutData(earlier.spec()) : earlier.spec())
                         .withInstances(instances(
                                 member.present().spec(),
                                 earlier.spec(),
@@ -165,7 +165,9 @@ public final class GroupTimeline {
                 Timestamps.format(spec.version()),
                 List.of(new MemberChange(member.id(), false, earlier.differences(member.present()))),
                 List.of(),
-                Json.array(List.of(spec.withInstances(instances)), RunSpecJson::write));
+                Json.array(
+                        List.of((withoutData ? member.withoutData(spec) : spec).withInstances(instances)),
+                        RunSpecJson::write));
     }
 
     private static RunSpec target(List<RunSpec> versions, String to) {

@@ -1,6 +1,10 @@
 package io.slipway.scheduler.timeline;
 
+import io.slipway.marathonapi.ReleaseLabels;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.template.MountTemplate;
+import io.slipway.marathonapi.template.TaskTemplate;
+import io.slipway.mesosapi.ImageVolume;
 import io.slipway.scheduler.instance.Endings;
 import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -11,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The past of one app or pod.
@@ -77,6 +83,38 @@ record MemberHistory(
             return Optional.of("it has ended, and its earlier version would run again");
         }
         return lostData(earlier).filter(any -> !withoutData);
+    }
+
+    /** Returns an earlier version with the paths of the volumes that it lacks as scratch space. */
+    RunSpec withoutData(RunSpec earlier) {
+        Set<String> kept = Stream.concat(
+                        mounts(earlier).filter(MemberHistory::isVolume).map(MountTemplate::path),
+                        ImageVolumes.of(earlier, volumes).stream().map(ImageVolumes::path))
+                .collect(Collectors.toSet());
+        List<String> dropped = mounts(present().spec())
+                .filter(mount -> isVolume(mount) && !mount.readOnly() && !kept.contains(mount.path()))
+                .map(MountTemplate::path)
+                .distinct()
+                .toList();
+        if (dropped.isEmpty()) {
+            return earlier;
+        }
+        String paths = Stream.concat(
+                        Stream.ofNullable(earlier.labels().get(ImageVolume.SCRATCH_LABEL)), dropped.stream())
+                .collect(Collectors.joining(","));
+        return ReleaseLabels.with(earlier, ImageVolume.SCRATCH_LABEL, paths);
+    }
+
+    private static Stream<MountTemplate> mounts(RunSpec spec) {
+        return TaskTemplate.of(spec).containers().stream().flatMap(container -> container.mounts().stream());
+    }
+
+    private static boolean isVolume(MountTemplate mount) {
+        return switch (mount.source()) {
+            case MountTemplate.Host _, MountTemplate.Secret _ -> false;
+            case MountTemplate.Shared shared -> shared.persistent();
+            default -> true;
+        };
     }
 
     /** In words, the first volume that it has and this revision lacks. */
