@@ -245,7 +245,7 @@ class PolicyTableTest {
                 DEV,
                 "PUT",
                 app + "?force=true&partialUpdate=false",
-                "{'instances':0,'priority':1,"
+                "{'instances':0,'priority':1,'labels':{'SLIPWAY_SCRATCH':'/x'},"
                         + (row.name().equals("process")
                                 ? "'container':{'docker':{'image':'nginx'}}}"
                                 : "'cmd':'other'}"));
