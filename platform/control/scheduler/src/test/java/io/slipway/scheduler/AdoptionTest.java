@@ -167,7 +167,7 @@ class AdoptionTest {
         cluster.await(cluster.api().killTasks(Set.of(first), SchedulerApi.KillMode.RESTART, TestCluster.PLAIN));
         cluster.advance(Duration.ofMinutes(1));
         assertThat(cluster.scheduler().snapshot().instances().get(APP)).hasSize(1);
-        deploy(WEB);
+        deploy(WEB.replaceFirst("\\{", "{'labels':{'SLIPWAY_SCRATCH':'data'},"));
 
         assertThat(cluster.master.destroyed()).isEmpty();
     }

@@ -85,13 +85,17 @@ final class CombinedVolumes {
         return status[0];
     }
 
-    /** They book no CPUs, which the others may have taken on their node. */
+    /** They book no CPUs, which the others may have taken on their node. A store may do without the shared files. */
     private int app(String name, int instances, String mounts) {
         return send(
                 "PUT",
                 "/v2/apps/shop/" + name + "?force=true",
-                "{'cmd':'run %d','cpus':0,'mem':32,'instances':%d,'maxLaunchDelaySeconds':10,'container':{'type':'MESOS','volumes':[%s]}}"
-                        .formatted(++serial, instances, mounts));
+                "{'cmd':'run %d','cpus':0,'mem':32,'instances':%d,'maxLaunchDelaySeconds':10,'container':{'type':'MESOS','volumes':[%s]},'labels':{%s}}"
+                        .formatted(
+                                ++serial,
+                                instances,
+                                mounts,
+                                name.startsWith("store-") ? "'SLIPWAY_SCRATCH':'files'" : ""));
     }
 
     private void share() {
