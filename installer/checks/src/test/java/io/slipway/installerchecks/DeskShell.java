@@ -14,6 +14,9 @@ import java.util.Map;
 record DeskShell(Path desk) {
     private static final Duration SOON = Duration.ofMinutes(4);
 
+    /** A rolling plan of three Cassandra nodes takes eight minutes when all hosts share two processors. */
+    private static final Duration LONGEST_SCRIPT = Duration.ofMinutes(24);
+
     void await(String script) {
         Await.value(script, SOON, () -> attempt(script).exitCode() == 0 ? true : null);
     }
@@ -30,6 +33,6 @@ record DeskShell(Path desk) {
     Commands.Outcome attempt(String script) {
         Map<String, String> variables =
                 Map.of("HOME", desk.toString(), "PATH", Release.unpacked() + "/bin:" + System.getenv("PATH"));
-        return Commands.attempt(List.of("sh", "-ec", "cd; " + script), "", variables);
+        return Commands.attempt(List.of("sh", "-ec", "cd; " + script), "", variables, LONGEST_SCRIPT);
     }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 @LongTest(guards = {"volumes", "kafka", "cassandra"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", alone = true)
 class InstallDataTest {
-    private static final int PAUSE_SECONDS = 20;
+    private static final int PAUSE_SECONDS = 60;
     private static final String DB = """
         id: /shop/db
         image: redis:7

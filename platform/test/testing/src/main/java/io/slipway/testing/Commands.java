@@ -49,7 +49,8 @@ public final class Commands {
         return attempt(command, input, environment, LIMIT);
     }
 
-    static Outcome attempt(List<String> command, String input, Map<String, String> environment, Duration limit) {
+    /** The same for a program that may take longer than most. */
+    public static Outcome attempt(List<String> command, String input, Map<String, String> environment, Duration limit) {
         try {
             Path out = Files.createTempFile("command", ".out");
             Path err = Files.createTempFile("command", ".err");

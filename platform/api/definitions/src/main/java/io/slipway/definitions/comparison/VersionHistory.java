@@ -49,7 +49,7 @@ public record VersionHistory(List<Json> versions) {
                 changes.add("image " + image + " is now sha256:" + BuildInfo.shortened(digest.replace("sha256:", "")));
             }
         });
-        return changes;
+        return List.copyOf(changes);
     }
 
     private Map<String, String> digests(int index) {
