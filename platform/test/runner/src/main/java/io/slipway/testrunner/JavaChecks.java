@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
@@ -25,10 +28,11 @@ public final class JavaChecks {
             "-proc:none",
             "-implicit:none",
             "-Xlint:all,-processing,-serial,-classfile,-path",
-            // Each JDK adds warnings. CI has 25 and does not see them, so they must not fail the check elsewhere.
-            Runtime.version().feature() == 25 ? "-Werror" : "-deprecation",
             "-XDcompilePolicy=simple",
             "--should-stop=ifError=FLOW");
+
+    /** Each JDK adds warnings. CI has 25 and does not see them, so they must not fail the check elsewhere. */
+    private static final boolean WARNINGS_FAIL = Runtime.version().feature() == 25;
 
     private static final String FOR_MAIN = "-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true"
             + " -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF"
@@ -90,8 +94,15 @@ public final class JavaChecks {
             List<String> options = new ArrayList<>(OPTIONS);
             options.add("--release=" + (kind.equals("main") && runsInPackages(module) ? 17 : 25));
             options.add(plugin);
-            return compiler.getTask(null, manager, null, options, null, manager.getJavaFileObjectsFromPaths(sources))
+            // With -Werror, the first class with a warning would hide the findings in all others.
+            DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+            boolean compiled = compiler.getTask(
+                            null, manager, found, options, null, manager.getJavaFileObjectsFromPaths(sources))
                     .call();
+            found.getDiagnostics().forEach(System.err::println);
+            return compiled
+                    && (!WARNINGS_FAIL
+                            || found.getDiagnostics().stream().allMatch(one -> one.getKind() == Diagnostic.Kind.NOTE));
         }
     }
 

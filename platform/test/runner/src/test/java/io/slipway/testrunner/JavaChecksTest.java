@@ -52,4 +52,23 @@ class JavaChecksTest {
         assertThat(outcome.said()).contains("B.java:1: error: [NullAway]", "C.java:1: error: [ReturnValueIgnored]");
         assertThat(outcome.exitCode()).isOne();
     }
+
+    @Test
+    void warningsFailAndDoNotHideEachOther() throws IOException {
+        write("pom.xml", "<module>m</module>");
+        write("m/pom.xml", "");
+        write("m/target/test.classpath", System.getProperty("java.class.path"));
+        for (String name : List.of("A", "B")) {
+            write("m/src/main/java/p/" + name + ".java", "package p; class " + name + " { private int count; }");
+        }
+
+        Commands.Outcome outcome = Commands.attempt(
+                List.of(Checkout.path(".ci/lint-java").toString(), root.toString()),
+                "m/src/main/java/p/A.java\nm/src/main/java/p/B.java\n",
+                Map.of());
+
+        assertThat(outcome.said())
+                .contains("A.java:1: warning: [UnusedVariable]", "B.java:1: warning: [UnusedVariable]");
+        assertThat(outcome.exitCode()).isEqualTo(Runtime.version().feature() == 25 ? 1 : 0);
+    }
 }
