@@ -78,7 +78,6 @@ class PipelineRestoreSystemTest {
         run("group scale timeseries 0 --wait");
         cql("DROP KEYSPACE timeseries");
         run(RESTORE);
-        run("service kafka group reset timeseries-sink --to earliest --yes");
     }
 
     private String cql(String statement) {

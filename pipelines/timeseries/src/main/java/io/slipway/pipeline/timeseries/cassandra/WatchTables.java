@@ -11,10 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Keeps the warnings about sinks and losses, and which dead letters are closed. Throws {@code StoreException}s.
- * Thread-safe.
+ * Keeps the warnings about sinks and losses, how far sinks have read, and which dead letters are closed. Throws
+ * {@code StoreException}s. Thread-safe.
  */
 public final class WatchTables {
     /** Begins the key of an installation's losses in the table of warnings. No topic has this character. */
@@ -95,6 +96,24 @@ public final class WatchTables {
                 nextOffset,
                 topicId,
                 partition);
+    }
+
+    /** By partition, the offsets that sinks have saved under a key. */
+    public Map<Integer, Long> offsets(String key) {
+        return closedLetters(key);
+    }
+
+    /** Replaces those of some partitions. They share the table of closed letters, so a key needs a colon. */
+    public void saveOffsets(String key, Map<Integer, Long> offsets) {
+        if (!offsets.isEmpty()) {
+            String insert =
+                    "INSERT INTO " + keyspace + ".closed_letters (topic_id, part, next_offset) VALUES (?, ?, ?);";
+            execute(
+                    "BEGIN UNLOGGED BATCH " + insert.repeat(offsets.size()) + " APPLY BATCH",
+                    offsets.entrySet().stream()
+                            .flatMap(one -> Stream.of(key, one.getKey(), one.getValue()))
+                            .toArray());
+        }
     }
 
     private List<Row> execute(String query, Object... values) {

@@ -117,6 +117,7 @@ public final class Sink {
     private final Batcher batcher;
     private final Backpressure backpressure;
     private final Corrections corrections;
+    private final StoredOffsets stored;
     private final Map<TopicPartition, OffsetTracker> trackers = new HashMap<>();
     private final Queue<Completed> completed = new ConcurrentLinkedQueue<>();
     private final PriorityQueue<Retry> retries = new PriorityQueue<>(Comparator.comparingLong(Retry::atMs));
@@ -144,6 +145,8 @@ public final class Sink {
         batcher = new Batcher(plan.batchRows(), Backpressure.bufferLimit(plan.bufferBytes()));
         backpressure = new Backpressure(plan.bufferBytes(), plan.maxInFlight());
         corrections = new Corrections(store, clock);
+        stored = new StoredOffsets(
+                store.watchTables(), plan.group(), plan.topics().topic(), clock);
         rate = new Rate(clock.millis());
         consumer = new KafkaConsumer<>(config(plan), new ByteArrayDeserializer(), new ByteArrayDeserializer());
         letters = KafkaMessages.producer(plan.topics());
@@ -442,15 +445,22 @@ public final class Sink {
         });
     }
 
+    /** The offsets that are new, once the keyspace has them. */
     private Map<TopicPartition, OffsetAndMetadata> committable(Collection<TopicPartition> of) {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-        String note = corrections.pendingAsText();
+        String note = StoredOffsets.MARK + corrections.pendingAsText();
         for (TopicPartition partition : of) {
             OffsetTracker tracker = trackers.get(partition);
             long offset = tracker == null ? -1 : tracker.committable(note);
             if (offset >= 0) {
                 offsets.put(partition, new OffsetAndMetadata(offset, note));
             }
+        }
+        try {
+            stored.write(offsets);
+        } catch (StoreException e) {
+            LOG.info("cannot store offsets, so they are not committed yet: {}", e.getMessage());
+            offsets.clear();
         }
         return offsets;
     }
@@ -519,24 +529,27 @@ public final class Sink {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
             assigned.forEach(partition -> trackers.put(partition, new OffsetTracker()));
-            addPendingChecks(assigned);
+            resume(assigned);
             paused = false;
             publishPartitions();
         }
 
-        /** Continues with the buckets that the previous sink has not checked for corrections. */
-        private void addPendingChecks(Collection<TopicPartition> assigned) {
-            try {
-                consumer.committed(Set.copyOf(assigned), Duration.ofSeconds(10)).forEach((partition, offset) -> {
-                    OffsetTracker tracker = trackers.get(partition);
-                    if (offset != null && tracker != null) {
-                        tracker.committed(offset.offset(), offset.metadata());
-                        corrections.addPending(offset.metadata(), clock.millis());
-                    }
-                });
-            } catch (RetriableException e) {
-                LOG.warn("some corrected points may not be removed: {}", e.getMessage());
+        /** Continues where the keyspace ends, and with the buckets that nobody has checked for corrections. */
+        private void resume(Collection<TopicPartition> assigned) {
+            while (!stopping) {
+                try {
+                    var offsets = stored.resume(consumer, Set.copyOf(assigned));
+                    noteCommitted(offsets);
+                    offsets.values().forEach(offset -> corrections.addPending(offset.metadata(), clock.millis()));
+                    status.setError(null);
+                    return;
+                } catch (RetriableException | StoreException e) {
+                    LOG.warn("cannot find out where to continue, retrying: {}", e.getMessage());
+                    status.setError(String.valueOf(e.getMessage()));
+                    Pause.unlessInterrupted(Duration.ofSeconds(1));
+                }
             }
+            throw new WakeupException();
         }
 
         @Override
