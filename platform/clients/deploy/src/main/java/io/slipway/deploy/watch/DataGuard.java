@@ -95,6 +95,9 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
                                 && one.id().matches(Pattern.quote(other.id()) + "@\\d{8}T.*"))));
         deleting(Stream.concat(wiped.stream(), rest.getOrDefault(true, List.of()).stream())
                 .toList());
+        if (wiped.stream().anyMatch(one -> one.lastBackup().isEmpty())) {
+            notes.accept("Of the volumes without a backup, this is the only copy that Slipway knows of.");
+        }
         List<Volume> staying = rest.getOrDefault(false, List.of());
         list("These stay, until 'slipway volume remove' deletes them:", staying);
         return staying;
