@@ -172,6 +172,7 @@ class InstallDataTest {
                 .as("the user's keyspace has one replica")
                 .contains("shop", "--only-copy");
         shell.await("slipway health | grep add-replicas");
+        shell.run("slipway service cassandra plan show add-replicas --wait"); // that of the pipeline's keyspace
         shell.await("slipway service cassandra plan start add-replicas -p keyspace=shop --wait");
     }
 
