@@ -7,6 +7,20 @@ found=$(command -v "$PROGRAM") || {
   exit 1
 }
 
+# Only an update asks before a shorter retention, so another installation has to begin with that of the data.
+hours() {
+  case $1 in *h) unit=1 ;; *d) unit=24 ;; *w) unit=168 ;; *) unit=8760 ;; esac
+  echo $((${1%?} * unit))
+}
+if [ -s data/slipway-retention ] && read -r kept installation <data/slipway-retention &&
+  [ "$installation" != "${SLIPWAY_INSTALLATION:-}" ] && [ "$(hours "$RETENTION")" -lt "$(hours "$kept")" ]; then
+  echo "An earlier installation kept the samples in this volume for $kept, and $RETENTION would delete the older ones." \
+    "Start with that, and shorten it afterwards if you wish:" \
+    "slipway package update /$SERVICE --set prometheus.retention=$kept" >&2
+  exit 1
+fi
+echo "$RETENTION ${SLIPWAY_INSTALLATION:-}" >data/slipway-retention || true # a full volume must not prevent the start
+
 printf '%s\n' "$CLUSTER_RULES" >cluster-rules.yml
 printf '%s\n' "${PROBLEM_RULES:-}" >problem-rules.yml
 printf '%s\n' "$OWN_RULES" >own-rules.yml

@@ -21,6 +21,7 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.settings.SettingsException;
 import io.slipway.pipeline.timeseries.watch.LossWatch;
 import io.slipway.pipeline.timeseries.watch.TopicWatch;
 import io.slipway.runtime.loop.Daemons;
@@ -64,6 +65,7 @@ public final class SchemaProgram {
     private final StorageKeeper keeper;
     private final ClusterPipelines cluster = new ClusterPipelines(System.getenv());
     private final Wipe wipe;
+    private final KeptRetention kept;
     private volatile @Nullable Keyspace opened;
     private volatile Optional<String> damage = Optional.empty();
     private volatile StoreAddress store;
@@ -83,6 +85,7 @@ public final class SchemaProgram {
         losses = new LossWatch(settings, placement.name());
         keeper = new StorageKeeper(settings);
         wipe = new Wipe(settings, placement);
+        kept = new KeptRetention(settings, placement.name());
     }
 
     public static void main(String[] arguments) {
@@ -113,7 +116,10 @@ public final class SchemaProgram {
                 program.retry(() -> cassandra.keyspace(placement.choose(cassandra)), StoreException.class, status);
         Integer copies =
                 program.retry(() -> replicas > 0 ? replicas : cluster.copies(app), StoreException.class, status);
-        if (keyspace == null || copies == null) {
+        Boolean exists = keyspace == null
+                ? null
+                : program.retry(() -> keyspace.installations().isMigrated(), StoreException.class, status);
+        if (keyspace == null || copies == null || exists == null) {
             return;
         }
         store = keyspace.address();
@@ -131,7 +137,7 @@ public final class SchemaProgram {
                         StoreException.class,
                         status);
             }
-            maintain(done, keyspace);
+            maintain(done, keyspace, !exists);
             program.awaitStop();
         }
     }
@@ -218,9 +224,9 @@ public final class SchemaProgram {
     }
 
     /** The lasting work on the keyspace. */
-    private void maintain(Migrator.Outcome migrated, Keyspace keyspace) {
+    private void maintain(Migrator.Outcome migrated, Keyspace keyspace, boolean created) {
         PointStore points = Migration.await(program, keyspace, status);
-        if (points == null) {
+        if (points == null || !acceptRules(points, created)) {
             return;
         }
         keeper.use(points);
@@ -233,6 +239,22 @@ public final class SchemaProgram {
         if (!rules.rules().isEmpty()) {
             expire(points);
         }
+    }
+
+    /** Returns false if the program was stopped meanwhile. */
+    private boolean acceptRules(PointStore points, boolean created) {
+        Optional<String> refusal = program.retry(
+                () -> kept.accept(
+                        points,
+                        created,
+                        () -> review(points),
+                        InstantSource.system().millis()),
+                StoreException.class,
+                status);
+        if (refusal != null && refusal.isPresent()) {
+            throw new SettingsException(List.of(refusal.get()));
+        }
+        return refusal != null;
     }
 
     /** Applies the retention until the program is stopped. */

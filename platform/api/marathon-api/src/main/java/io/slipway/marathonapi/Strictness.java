@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 /** Which warnings refuse a change of a definition. */
 public enum Strictness {
     NOTHING,
-    /** Only a host or name that another app has. For definitions that their sender cannot correct, as of packages. */
+    /**
+     * Only a host or name that another app has. For the definitions of packages, which their users cannot correct. It
+     * alone lets {@link RetentionVariables} change.
+     */
     TAKEN,
     HARMFUL,
     ALL;

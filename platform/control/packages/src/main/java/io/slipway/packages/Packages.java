@@ -103,12 +103,13 @@ public final class Packages implements AutoCloseable {
         });
         BundleCopies copies = new BundleCopies(config.self(), store, repositories::known);
         ThreadPoolExecutor files = newWorker("bundles", FILE_THREADS);
-        Services services = new Services(marathon);
+        Services services = new Services(marathon, context.ids());
         Consequences consequences = new Consequences(marathon, access.services, worker);
         CosmosHandler handler = new CosmosHandler(
                 repositories,
                 services,
                 new Connections(
+                        services,
                         marathon,
                         new Logins(access.secrets, access.hasSecret, access.bcrypt, context.ids(), worker),
                         access.isTeam),

@@ -8,6 +8,7 @@ import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.discovery.shutdown.NodeScript;
 import io.slipway.universe.kafka.backup.RestoredVolume;
 import io.slipway.universe.kafka.operation.KafkaOperations;
+import io.slipway.universe.kafka.operation.KeptRetention;
 import io.slipway.universe.kafka.quorum.KafkaIds;
 import io.slipway.universe.kafka.quorum.Quorum;
 import io.slipway.universe.kafka.quorum.QuorumFile;
@@ -94,8 +95,14 @@ public final class KafkaPrepare {
         RestoredVolume volume = new RestoredVolume(data);
         boolean restored = node.index() == 0 && volume.isPending();
         boolean copy = restored && volume.keepOnlyCopy();
+        // What this node cannot start from must not cost the others their data.
+        new KeptRetention(data)
+                .replace(
+                        node.appId(),
+                        environment.getOrDefault("SLIPWAY_INSTALLATION", ""),
+                        node.retentionHours(),
+                        node.more());
         if (restored) {
-            // What this node cannot start from must not cost the others their data.
             KafkaNode.isFormatted(KafkaIds.cluster(node.appId()), data.resolve("logs/meta.properties"));
             access.checkPassword(data.resolve("slipway-access"));
             start.restored(copy, Clock.system().now());

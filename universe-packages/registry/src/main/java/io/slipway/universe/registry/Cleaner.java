@@ -25,10 +25,15 @@ record Cleaner(
 
     /** Changes nothing. It fails unless the whole store and the cluster's whole list can be read. */
     List<Expired> plan() throws IOException {
+        return plan(retention);
+    }
+
+    /** The same for other rules. */
+    List<Expired> plan(Retention rules) throws IOException {
         Needs needs = Needs.ask(cluster);
         List<Expired> expired = new ArrayList<>();
         for (String name : store.names()) {
-            retention.expired(store.read(name), needs, clock.now()).forEach(one -> expired.add(new Expired(name, one)));
+            rules.expired(store.read(name), needs, clock.now()).forEach(one -> expired.add(new Expired(name, one)));
         }
         return expired;
     }

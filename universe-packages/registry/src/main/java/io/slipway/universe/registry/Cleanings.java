@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -57,6 +61,34 @@ final class Cleanings implements ConsoleCommand {
         return run.problem().isEmpty()
                 ? List.of()
                 : List.of("retention failed at " + run.at().truncatedTo(ChronoUnit.SECONDS) + ": " + run.problem());
+    }
+
+    /** What other options of the package delete, and the present ones do not, in words. */
+    List<String> deletions(Map<String, String> options) {
+        Optional<Retention> wanted = Retention.of(options);
+        if (wanted.isEmpty()) {
+            return List.of();
+        }
+        Set<Cleaner.Expired> anyway = enabled ? Set.copyOf(plan(cleaner.retention())) : Set.of();
+        return plan(wanted.get()).stream()
+                .filter(one -> !anyway.contains(one))
+                .collect(Collectors.groupingBy(Cleaner.Expired::repository, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(one -> manifests(one.getValue()) + " of " + one.getKey())
+                .toList();
+    }
+
+    private List<Cleaner.Expired> plan(Retention rules) {
+        try {
+            return cleaner.plan(rules);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String manifests(long count) {
+        return count + (count == 1 ? " manifest" : " manifests");
     }
 
     /** Blocks. */
@@ -141,7 +173,7 @@ final class Cleanings implements ConsoleCommand {
     }
 
     private static String text(boolean dry, List<Cleaner.Expired> expired, long freed) {
-        String count = expired.size() + (expired.size() == 1 ? " manifest" : " manifests");
+        String count = manifests(expired.size());
         return expired.stream().map(one -> line(one) + "\n").collect(Collectors.joining())
                 + (dry
                         ? "Would delete " + count + "."

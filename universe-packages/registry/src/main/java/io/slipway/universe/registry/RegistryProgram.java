@@ -20,6 +20,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.console.ConsoleServer;
 import io.slipway.universe.discovery.health.HealthServer;
+import io.slipway.universe.discovery.operation.Deletions;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.discovery.operation.OperationServer;
 import java.io.IOException;
@@ -103,7 +104,10 @@ public final class RegistryProgram {
                 () -> distribution.answers() ? Optional.empty() : Optional.of("Distribution does not answer"));
         NodeOperation warnings = (parameters, progress) ->
                 Json.object().with("warnings", Json.texts(cleanings.warnings())).toString();
-        OperationServer.serve(health, environment, settings.app(), 0, Map.of("show-warnings", warnings));
+        NodeOperation deletions =
+                (query, progress) -> Deletions.report(cleanings.deletions(Deletions.values(query)), List.of());
+        OperationServer.serve(
+                health, environment, settings.app(), 0, Map.of("show-warnings", warnings, Deletions.REPORT, deletions));
         Executors.newSingleThreadScheduledExecutor(Daemons.named("retention"))
                 .scheduleWithFixedDelay(() -> cleanings.runIfDue(settings.hour()), 1, 1, TimeUnit.MINUTES);
         LOG.info("serving at {}", String.join(", ", settings.addresses()));

@@ -5,8 +5,6 @@ import io.slipway.universe.discovery.TaskSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,9 +31,6 @@ record RegistrySettings(
     static RegistrySettings of(Map<String, String> environment) {
         TaskSettings task = new TaskSettings(environment);
         int port = task.port("API");
-        Pattern kept = Pattern.compile(Stream.of(task.text("GATE_KEEP_TAGS", "").split(","))
-                .map(glob -> Pattern.quote(glob.strip()).replace("*", "\\E.*\\Q"))
-                .collect(Collectors.joining("|")));
         String app = task.required("MARATHON_APP_ID");
         List<String> addresses = Stream.concat(
                         Stream.of(task.required("HOST"), "127.0.0.1", "localhost")
@@ -56,7 +51,7 @@ record RegistrySettings(
                 new Retention(
                         task.number("GATE_KEEP_LAST", 10, 0, 1_000_000),
                         Duration.ofDays(task.number("GATE_KEEP_DAYS", 14, 0, 36_500)),
-                        kept,
+                        Retention.tags(task.text("GATE_KEEP_TAGS", "")),
                         task.text("GATE_SHARED", "")),
                 task.text("GATE_RETENTION", "").equals("true"),
                 task.number("GATE_HOUR", 3, -1, 23),

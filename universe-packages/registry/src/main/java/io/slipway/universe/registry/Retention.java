@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,25 @@ record Retention(int last, Duration age, Pattern tags, String shared) {
 
     /** How the tags of previews begin. Each has a repository of its own, which must not keep images for ever. */
     private static final String OF_PREVIEW = "slipway-preview-";
+
+    /** @param globs with commas; {@code *} stands for any text */
+    static Pattern tags(String globs) {
+        return Pattern.compile(Stream.of(globs.split(","))
+                .map(glob -> Pattern.quote(glob.strip()).replace("*", "\\E.*\\Q"))
+                .collect(Collectors.joining("|")));
+    }
+
+    /** From the options of the package; empty if they turn it off. */
+    static Optional<Retention> of(Map<String, String> options) {
+        return Optional.ofNullable(options.get("retention.enabled"))
+                .filter("true"::equals)
+                .map(on -> new Retention(
+                        Integer.parseInt(options.getOrDefault("retention.keep-last", "")),
+                        Duration.ofDays(Long.parseLong(options.getOrDefault("retention.keep-days", ""))),
+                        tags(options.getOrDefault("retention.keep-tags", "")),
+                        options.getOrDefault("security.shared", "")));
+    }
+
     /** Returns what can go; indexes before their children, so that an interruption leaves no index with a gap. */
     List<Manifest> expired(Repository repository, Needs needs, Instant now) {
         Collection<Manifest> all = repository.manifests().values();

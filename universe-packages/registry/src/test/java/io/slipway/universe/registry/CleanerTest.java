@@ -14,6 +14,7 @@ import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -180,6 +182,22 @@ class CleanerTest {
                         .join()
                         .status())
                 .isEqualTo(405);
+    }
+
+    @Test
+    void saysWhatOtherOptionsWouldDeleteBeyondThePresentOnes() throws IOException {
+        Stream.of("v1", "old", "older").forEach(tag -> image(tag, tag));
+        need();
+        Map<String, String> options = Map.of(
+                "retention.enabled", "true",
+                "retention.keep-last", "0",
+                "retention.keep-days", "0",
+                "retention.keep-tags", "v*");
+
+        assertThat(new Cleanings(cleaner, false).deletions(options)).containsExactly("2 manifests of shop/web");
+        assertThat(new Cleanings(cleaner, true).deletions(options)).isEmpty();
+        assertThat(new Cleanings(cleaner, false).deletions(Map.of())).isEmpty();
+        assertThat(status("manifests/old")).isEqualTo(200);
     }
 
     @Test

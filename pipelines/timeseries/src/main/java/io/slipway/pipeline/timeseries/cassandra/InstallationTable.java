@@ -8,6 +8,8 @@ import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Who uses a keyspace. Rows stay after an uninstall, as the points do. The table is no migration, because it is
@@ -70,6 +72,32 @@ public final class InstallationTable {
     /** Whether an installation of this name is recorded. */
     public boolean contains(String name) {
         return all().stream().anyMatch(one -> one.name().equals(name));
+    }
+
+    /**
+     * The rules that the schema program of an installation has last accepted. They are in a partition of their own,
+     * because others write those of {@link #all} from its definition.
+     *
+     * @param id tells the installation from an earlier one with its name
+     */
+    public record Accepted(String id, String retention) {}
+
+    /** Empty if it has recorded none. */
+    public Optional<Accepted> accepted(String name) {
+        return run("SELECT * FROM " + table + " WHERE part = 1 AND name = ?", name).stream()
+                .findFirst()
+                .map(row -> new Accepted(
+                        String.join("", Objects.requireNonNull(row.getSet("topics", String.class))),
+                        Objects.requireNonNullElse(row.getString("retention"), "")));
+    }
+
+    /** Replaces what it has recorded. The id is in the column {@code topics}. */
+    public void accept(String name, Accepted rules) {
+        run(
+                "UPDATE " + table + " SET topics = ?, retention = ? WHERE part = 1 AND name = ?",
+                Set.of(rules.id()),
+                rules.retention(),
+                name);
     }
 
     private List<Row> rows() {

@@ -92,6 +92,23 @@ class DataAlertsTest {
     }
 
     @Test
+    void onlyTheInstallationOfTheSamplesShortensTheirRetention() throws IOException {
+        start("");
+        prometheus.kill();
+
+        launch("", "second", "23h");
+        assertThat(prometheus.exitCode(Duration.ofMinutes(1))).isEqualTo(1);
+        assertThat(prometheus.output()).contains("package update /monitoring --set prometheus.retention=1d");
+
+        for (String retention : List.of("1w", "2h")) {
+            Files.delete(sandbox.resolve("log"));
+            launch("", "second", retention);
+            prometheus.awaitOutput("Server is ready", Duration.ofMinutes(1));
+            prometheus.kill();
+        }
+    }
+
+    @Test
     void aTypoIsReportedAndTheLastValidRulesStay() throws IOException {
         start(documentedRules());
         await("slipway:data_rules_valid == 1");
@@ -142,6 +159,11 @@ class DataAlertsTest {
     }
 
     private void start(String rules) throws IOException {
+        launch(rules, "first", "1d");
+        prometheus.awaitOutput("Server is ready", Duration.ofMinutes(1));
+    }
+
+    private void launch(String rules, String installation, String retention) throws IOException {
         Files.createDirectories(sandbox.resolve("data"));
         Map<String, String> environment = Map.ofEntries(
                 Map.entry("MESOS_SANDBOX", sandbox.toString()),
@@ -152,7 +174,8 @@ class DataAlertsTest {
                 Map.entry("PROGRAM", "prometheus"),
                 Map.entry("SERVICE", "monitoring"),
                 Map.entry("INTERVAL", "1s"),
-                Map.entry("RETENTION", "1d"),
+                Map.entry("RETENTION", retention),
+                Map.entry("SLIPWAY_INSTALLATION", installation),
                 Map.entry("DISK", "100"),
                 Map.entry("TASK_SAMPLES", "0"),
                 Map.entry("CLUSTER_RULES", ""),
@@ -167,7 +190,6 @@ class DataAlertsTest {
                 sandbox.resolve("log"),
                 environment,
                 List.of("sh", FILES.resolve("prometheus.sh").toString()));
-        prometheus.awaitOutput("Server is ready", Duration.ofMinutes(1));
     }
 
     private JsonNode query(String text) {

@@ -124,6 +124,24 @@ class SeveralPipelinesTest {
     }
 
     @Test
+    void aNewInstallationBeginsWithTheRulesOfThePointsThatItFinds() throws IOException {
+        installFirst("kept");
+        try (Pipeline again = install("/first", "timeseries-points", GIVEN_KEYSPACE)) {
+            again.with("SLIPWAY_INSTALLATION", "second").with("RETENTION", "*=7d");
+            try (ProgramProcess schema = again.start("SchemaProgram")) {
+                assertThat(schema.process().exitCode(Pipeline.LONG)).isEqualTo(2);
+                assertThat(schema.process().output())
+                        .containsPattern("would delete [0-9,]+ points of .*meter")
+                        .contains("package update /first --yes --set 'retention.rules='");
+            }
+            assertThat(has(common, "meter")).isTrue();
+
+            expireAll(again.with("RETENTION", "").migrated());
+            assertThat(has(common, "meter")).isFalse();
+        }
+    }
+
+    @Test
     void theMigrationWaitsWhileAnOldProgramCanWriteRows() throws IOException {
         installFirst("old_writer");
         try (WebServer old = WebServer.start(

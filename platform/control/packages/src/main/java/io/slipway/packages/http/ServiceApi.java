@@ -306,6 +306,7 @@ final class ServiceApi {
                 plan.addresses);
         ObjectNode stored = plan.installed.options().orElseGet(JSON::objectNode);
         AppChanges apps = new AppChanges(plan.installed, renderedBefore(plan, appId), rendered);
+        apps.keepInstallation();
         if (!reset) {
             apps.keepInstances(!AppChanges.ofOptions(stored, plan.options).isEmpty());
         }

@@ -42,7 +42,7 @@ public final class AppChanges {
         this.after = apps(Rendering.id(after), after);
     }
 
-    private static Map<String, ObjectNode> apps(String id, ObjectNode rendered) {
+    static Map<String, ObjectNode> apps(String id, ObjectNode rendered) {
         if (!Rendering.isGroup(rendered)) {
             return Map.of(id, rendered);
         }
@@ -81,6 +81,11 @@ public final class AppChanges {
                 app.put("instances", Math.max(instances(app), instances(now)));
             }
         });
+    }
+
+    /** Writes the id of the installation into the update. */
+    public void keepInstallation() {
+        after.forEach((id, app) -> Installations.keep(running.getOrDefault(id, app), app));
     }
 
     private static int instances(JsonNode app) {

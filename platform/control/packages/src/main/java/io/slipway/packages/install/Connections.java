@@ -25,9 +25,9 @@ public final class Connections {
     private final Predicate<String> isTeam;
 
     /** @param isTeam whether a top-level name is that of a team */
-    public Connections(HttpTransport marathon, Logins logins, Predicate<String> isTeam) {
+    public Connections(Services services, HttpTransport marathon, Logins logins, Predicate<String> isTeam) {
         this.marathon = new Upstream(marathon, "Marathon");
-        this.services = new Services(marathon);
+        this.services = services;
         this.logins = logins;
         this.isTeam = isTeam;
     }

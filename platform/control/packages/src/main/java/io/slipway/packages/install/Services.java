@@ -8,6 +8,7 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.http.HttpTransport;
 import io.slipway.packages.render.PackageLabels;
 import io.slipway.packages.render.Rendering;
+import io.slipway.runtime.id.Ids;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,9 +19,11 @@ import java.util.stream.Stream;
 /** Installs, lists, updates and deletes the apps and groups of packages, through the scheduler. Thread-safe. */
 public final class Services {
     private final Upstream marathon;
+    private final Ids ids;
 
     /** @param marathon the scheduler's API, {@code /v2/apps} and so on */
-    public Services(HttpTransport marathon) {
+    public Services(HttpTransport marathon, Ids ids) {
+        this.ids = ids;
         this.marathon = new Upstream(marathon, "Marathon");
     }
 
@@ -32,7 +35,11 @@ public final class Services {
     public CompletableFuture<String> install(Caller caller, ObjectNode rendered, boolean dryRun) {
         String collection = (Rendering.isGroup(rendered) ? "/v2/groups" : "/v2/apps") + (dryRun ? "?dryRun=true" : "");
         String id = absolute(rendered.path("id").asText());
-        return marathon.send(caller, "POST", collection, rendered)
+        return marathon.send(
+                        caller,
+                        "POST",
+                        collection,
+                        Installations.mark(rendered, ids.uuid().toString()))
                 .thenApply(answer -> absolute(answer.path("id").asText(id)))
                 .exceptionally(failure -> {
                     throw Upstream.statusOf(failure) == 409

@@ -9,6 +9,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.testing.Checkout;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,30 @@ class ConsequencesTest {
     }
 
     @Test
-    void soDoesAShorterPeriod() {
+    void eachInstallationHasAnIdThatItsUpdatesKeep() {
+        Supplier<String> id = () -> cosmos.marathon
+                .apps
+                .get("/monitoring/prometheus")
+                .at("/env/SLIPWAY_INSTALLATION")
+                .asText();
+        String monitoring = "{\"packageName\":\"monitoring\"}";
+        cosmos.post("/package/install", "install", 2, monitoring);
+        String first = id.get();
+        String update =
+                "{\"appId\":\"monitoring\",\"replace\":false,\"options\":{\"prometheus\":{\"retention\":\"1y\"}}}";
+
+        assertThat(json(cosmos.service("update", update)).path("changes").toString())
+                .contains("env.RETENTION")
+                .doesNotContain("INSTALLATION");
+        assertThat(id.get()).isNotEmpty().isEqualTo(first);
+
+        cosmos.post("/package/uninstall", "uninstall", 1, monitoring);
+        cosmos.post("/package/install", "install", 2, monitoring);
+        assertThat(id.get()).isNotEmpty().isNotEqualTo(first);
+    }
+
+    @Test
+    void aShorterPeriodNeedsConsent() {
         cosmos.post("/package/install", "install", 2, "{\"packageName\":\"monitoring\",\"packageVersion\":\"0.3.0\"}");
         String update =
                 "{\"appId\":\"monitoring\",\"replace\":false,\"options\":{\"prometheus\":{\"retention\":\"%s\"}}}";

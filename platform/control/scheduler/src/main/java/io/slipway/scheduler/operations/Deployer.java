@@ -6,6 +6,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RetentionVariables;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Strictness;
 import io.slipway.replication.Decision;
@@ -141,6 +142,9 @@ public final class Deployer {
         Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
         review(proposal.root(), options);
         builder.inPlace().check(proposal.changes());
+        if (options.checks().level() != Strictness.TAKEN) { // the package manager has asked
+            RetentionVariables.refuseChange(proposal.changes());
+        }
         List<String> ofData = new DataChecks(core, builder.data().users(), proposal.root())
                 .check(proposal.changes(), scope.wipe(), options.review());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());

@@ -4,6 +4,7 @@ import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Pause;
+import io.slipway.universe.kafka.operation.KeptRetention;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * <pre>
  * TOPIC-ID-PARTITION/   see {@link PartitionFiles}
  * access                identifies the first password of the service, if it has a login
+ * slipway-retention     see {@link KeptRetention}
  * metadata              see {@link MetadataCopy}; it is missing while the copy is incomplete
  * </pre>
  *
@@ -104,6 +106,13 @@ public final class CopyFolder {
 
     void complete(MetadataCopy metadata) throws IOException {
         WholeFile.replace(folder.resolve(ACCESS), access);
+        copyRetention(folder.resolve(".."), folder);
         metadata.write(folder.resolve(METADATA));
+    }
+
+    static void copyRetention(Path from, Path to) throws IOException {
+        if (Files.exists(from.resolve(KeptRetention.FILE))) {
+            WholeFile.replace(to.resolve(KeptRetention.FILE), Files.readString(from.resolve(KeptRetention.FILE)));
+        }
     }
 }

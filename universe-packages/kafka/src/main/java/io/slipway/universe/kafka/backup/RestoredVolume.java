@@ -57,6 +57,7 @@ public record RestoredVolume(Path data) {
                 }
             }
         }
+        CopyFolder.copyRetention(copy(), data);
         return true;
     }
 

@@ -3,6 +3,7 @@ package io.slipway.universe.kafka.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.universe.kafka.operation.KeptRetention;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,9 @@ class RestoredVolumeTest {
             files.clear(5);
             files.save(new PartitionFiles.Reach(5, 8, 8, 0, 0));
         }
+        new KeptRetention(data).replace("/kafka", "first", 720, "");
         folder.complete(metadata);
+        Files.delete(data.resolve(KeptRetention.FILE));
         Files.createFile(data.resolve("slipway-restored"));
         volume = new RestoredVolume(data);
     }
@@ -94,6 +97,14 @@ class RestoredVolumeTest {
 
         assertThat(load(3, "first")).isEqualTo(first);
         assertThat(data.resolve("logs/t-1/00000000000000000005.log")).hasSize(61);
+    }
+
+    @Test
+    void aServiceWithAShorterRetentionDoesNotStartFromTheCopy() throws IOException {
+        volume.keepOnlyCopy();
+
+        assertThatThrownBy(() -> new KeptRetention(data).replace("/other", "second", 168, ""))
+                .hasMessageContaining("update /other --yes --set kafka.retention-hours=720");
     }
 
     @Test
