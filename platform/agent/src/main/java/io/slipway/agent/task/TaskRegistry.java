@@ -316,24 +316,22 @@ public final class TaskRegistry {
     /**
      * Gets the image for the successor of a task, with the logins that this task has fetched. Does nothing if the task
      * has gone.
-     *
-     * @param logins a Docker configuration to try first; null for none
-     * @param labels of the successor
      */
-    public CompletableFuture<Void> pullNext(
-            TaskId task, String image, boolean force, @Nullable String logins, Map<String, String> labels) {
+    public CompletableFuture<Void> pullNext(NextImage next) {
         ImageCatalog images = services.containerizers()
                 .catalog()
-                .orElseThrow(() -> new IllegalStateException("the agent has no container engine for " + image));
+                .orElseThrow(() -> new IllegalStateException("the agent has no container engine for " + next.image()));
         return tasks.values().stream()
                 .map(TaskRun::record)
-                .filter(record -> record.task().taskId().equals(task))
+                .filter(record -> record.task().taskId().value().equals(next.task()))
                 .findFirst()
                 .map(record -> images.pull(
-                        image,
-                        force,
-                        record.sandbox(),
-                        new ImageSource(logins, null, TaskFetch.bundled(labels, record, services))))
+                                next.image(),
+                                next.force(),
+                                record.sandbox(),
+                                new ImageSource(
+                                        next.logins(), null, TaskFetch.bundled(next.labels(), record, services)))
+                        .thenCompose(_ -> next.checkVolumes(images)))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 

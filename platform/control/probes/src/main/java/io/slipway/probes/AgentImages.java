@@ -25,6 +25,11 @@ public record AgentImages(AgentRoutes agents, Function<String, Optional<String>>
                 .put("image", pull.image())
                 .put("force", pull.force());
         pull.labels().forEach(body.putObject("labels")::put);
+        if (!pull.inherited().isEmpty()) {
+            body.putObject("volumes")
+                    .<ObjectNode>set("inherited", Json.texts(pull.inherited()))
+                    .set("mounted", Json.texts(pull.mounted()));
+        }
         Optional.ofNullable(pull.secret()).flatMap(secrets).ifPresent(logins -> body.put("logins", logins));
         return agents.find(pull.agent().value())
                 .thenCompose(agent -> agent.isEmpty()

@@ -91,8 +91,7 @@ final class Term {
         this.published = context.published();
         this.publishing = new Throttle(loop, this::publish);
         this.events = new HeldEvents(context.listeners(), publishing::soon);
-        ImagePulls pulls =
-                new ImagePulls(loop, ids, core.images(), pull -> connectors.puller.pull(pull), this::pullFailed);
+        ImagePulls pulls = new ImagePulls(loop, ids, core, pull -> connectors.puller.pull(pull), this::pullFailed);
         DataGate gate = new DataGate(core, gateway, new VolumeUsers(core, () -> connectors.guests));
         this.inPlace = new InPlaceChanges(core, gateway, roles, pulls, gate);
         this.everyNode = new EveryNode(loop, core, gateway, roles);

@@ -131,7 +131,10 @@ class ImageVolumesSystemTest {
         assertThat(rehearsal.exitCode()).isEqualTo(1);
         assertThat(rehearsal.out()).containsPattern("/moved.*it has no backup yet");
         cluster.engine.docker("import", "--change", "VOLUME /new", archive.toString(), "store:1");
-        assertThat(attempt("/moved", "env: {A: b}").err()).contains("a new, empty VOLUME at /new, and none at /db");
+        String running = cluster.engine.docker("ps", "--quiet");
+        assertThat(attempt("/moved", "env: {A: b}").err())
+                .contains("a new, empty VOLUME at /new, and none at /db", "the previous version keeps running");
+        assertThat(cluster.engine.docker("ps", "--quiet")).isEqualTo(running);
     }
 
     @Test

@@ -3,10 +3,10 @@ package io.slipway.agent.container.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.container.MovedVolume;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ImageVolume;
 import io.slipway.runtime.files.Sha256;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,18 +40,11 @@ record ImageVolumes(ContainerSpec spec) {
     void mount(ObjectNode request, JsonNode image) {
         List<String> declared = image.at("/Config/Volumes")
                 .propertyStream()
-                .map(volume -> normal(volume.getKey()))
+                .map(volume -> MovedVolume.normal(volume.getKey()))
                 .distinct()
                 .toList();
         List<String> fresh = declared.stream().filter(this::needsVolume).toList();
-        for (String earlier : Objects.requireNonNull(spec.image()).inherited()) {
-            if (!fresh.isEmpty() && !declared.contains(earlier)) {
-                throw new IllegalArgumentException("its image has a new, empty VOLUME at " + fresh.getFirst()
-                        + ", and none at " + earlier + ", where its data is. Roll back; or give that data a name with"
-                        + " 'slipway volume name', and mount it where the image expects it; or add 'scratch: ["
-                        + earlier + "]' to do without it");
-            }
-        }
+        MovedVolume.refuse(declared, fresh, Objects.requireNonNull(spec.image()).inherited());
         for (String path : fresh) {
             String name = prefix() + Sha256.of(path).substring(0, 8);
             ContainerRequest.addVolume(
@@ -68,7 +61,7 @@ record ImageVolumes(ContainerSpec spec) {
         Map<String, String> names = new TreeMap<>();
         for (JsonNode mount : container.path("Mounts")) {
             String name = mount.path("Name").asText();
-            String path = normal(mount.path("Destination").asText());
+            String path = MovedVolume.normal(mount.path("Destination").asText());
             if ((name.startsWith(prefix()) || ANONYMOUS.matcher(name).matches())
                     && mount.path("Driver").asText().equals("local")
                     && needsVolume(path)) {
@@ -99,16 +92,13 @@ record ImageVolumes(ContainerSpec spec) {
     private boolean isMounted(String path) {
         ContainerInfo container = Objects.requireNonNull(spec.image()).container();
         return container.mounts().stream()
-                        .anyMatch(mount -> normal(mount.containerPath()).equals(path))
+                        .anyMatch(mount ->
+                                MovedVolume.normal(mount.containerPath()).equals(path))
                 || container.parameters().stream()
                         .anyMatch(parameter -> parameter.key().equals("volumes-from")
                                 || ImageVolume.pathOfParameter(parameter.key(), parameter.value())
                                         .filter(path::equals)
                                         .isPresent());
-    }
-
-    private static String normal(String path) {
-        return Path.of("/").resolve(path).normalize().toString();
     }
 
     /** Makes the removal of a container spare the volumes that it asks for. Podman would delete anonymous ones. */

@@ -2,6 +2,7 @@ package io.slipway.scheduler.inplace;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ public interface ImagePuller {
      *
      * @param secret the path of the secret with its login; null without one
      * @param labels those of the next task
+     * @param inherited the paths at which it gets the volumes of earlier images
+     * @param mounted the paths at which its definition mounts something
      */
     record Pull(
             AgentId agent,
@@ -25,7 +28,9 @@ public interface ImagePuller {
             String image,
             boolean force,
             @Nullable String secret,
-            Map<String, String> labels) {}
+            Map<String, String> labels,
+            List<String> inherited,
+            List<String> mounted) {}
 
     /** Returns false if the agent needs more time, and is to be asked again. The messages of failures are for users. */
     CompletableFuture<Boolean> pull(Pull pull);

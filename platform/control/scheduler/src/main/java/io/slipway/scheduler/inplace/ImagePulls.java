@@ -4,6 +4,8 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.template.ContainerTemplate;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.PullLogin;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
@@ -11,9 +13,10 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.ImageVolumes;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
-import io.slipway.scheduler.state.PinnedImages;
+import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +40,7 @@ public final class ImagePulls {
 
     private final EventLoop loop;
     private final Ids ids;
-    private final PinnedImages pinned;
+    private final SchedulerCore core;
     private final Consumer<Failure> failures;
     private final Map<Key, Progress> pulls = new HashMap<>();
     private final ImagePuller puller;
@@ -51,8 +54,8 @@ public final class ImagePulls {
     }
 
     /** @param failures gets each failed pull as a task of the new version that could not start */
-    public ImagePulls(EventLoop loop, Ids ids, PinnedImages pinned, ImagePuller puller, Consumer<Failure> failures) {
-        this.pinned = pinned;
+    public ImagePulls(EventLoop loop, Ids ids, SchedulerCore core, ImagePuller puller, Consumer<Failure> failures) {
+        this.core = core;
         this.loop = loop;
         this.ids = ids;
         this.puller = puller;
@@ -152,7 +155,15 @@ public final class ImagePulls {
     private Key key(
             RunSpec app, Instance instance, int container, String image, boolean force, @Nullable String secret) {
         List<TaskId> tasks = instance.taskIds();
-        String digest = pinned.digests(app).get(image);
+        String digest = core.images().digests(app).get(image);
+        ContainerTemplate next = TaskTemplate.of(app).containers().get(container);
+        List<String> inherited = ImageVolumes.of(app, core.volumes(app.id())).stream()
+                .filter(one -> ImageVolumes.isFor(
+                        app, one, instance.index(), instance.placed().agentId()))
+                .filter(one ->
+                        ImageVolumes.container(app, one).filter(next::equals).isPresent())
+                .map(ImageVolumes::path)
+                .toList();
         return new Key(
                 new ImagePuller.Pull(
                         instance.placed().agentId(),
@@ -162,7 +173,9 @@ public final class ImagePulls {
                         secret == null
                                 ? PullLogin.path(app.id().toString(), image).orElse(null)
                                 : app.secrets().getOrDefault(secret, secret),
-                        app.labels()),
+                        app.labels(),
+                        inherited,
+                        ImageVolumes.mounted(next)),
                 app.version());
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ImageVolume;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Which of the volumes that agents have created for the {@code VOLUME}s of images a definition gets. Such a volume
@@ -33,7 +34,8 @@ public final class ImageVolumes {
         }
         String path = path(volume);
         return container(spec, volume)
-                        .filter(container -> container.image() != null && !mounts(container, path))
+                        .filter(container ->
+                                container.image() != null && !mounted(container).contains(path))
                         .isPresent()
                 && ImageVolume.isKept(path, label -> spec.labels().getOrDefault(label, ""))
                 && volume.names().stream().noneMatch(DataUse.of(spec).named()::containsKey);
@@ -57,12 +59,13 @@ public final class ImageVolumes {
         return volume.containerPath().substring(volume.containerPath().indexOf('/'));
     }
 
-    private static boolean mounts(ContainerTemplate container, String path) {
-        return container.mounts().stream()
-                        .anyMatch(mount -> mount.path().replaceFirst("/+$", "").equals(path))
-                || (container.image() != null
-                        && container.image().parameters().stream()
-                                .flatMap(one -> ImageVolume.pathOfParameter(one.key(), one.value()).stream())
-                                .anyMatch(path::equals));
+    /** Returns the paths at which the definition of a container mounts something. */
+    public static List<String> mounted(ContainerTemplate container) {
+        return Stream.concat(
+                        container.mounts().stream().map(mount -> mount.path().replaceFirst("/+$", "")),
+                        Stream.ofNullable(container.image())
+                                .flatMap(image -> image.parameters().stream())
+                                .flatMap(one -> ImageVolume.pathOfParameter(one.key(), one.value()).stream()))
+                .toList();
     }
 }
