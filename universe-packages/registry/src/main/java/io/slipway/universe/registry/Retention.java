@@ -65,7 +65,7 @@ record Retention(int last, Duration age, Pattern tags, String shared) {
         Set<String> kept = repository.withParts(roots);
         return all.stream()
                 .filter(one -> !kept.contains(one.digest()))
-                .sorted(Comparator.comparing((Manifest one) -> -height(repository, one))
+                .sorted(Comparator.comparingInt((Manifest one) -> -height(repository, one))
                         .thenComparing(byAge))
                 .toList();
     }
