@@ -89,14 +89,18 @@ public final class Tokens {
         return sign(set, key);
     }
 
-    /** The ID token of a task, with the path of its app, pod or job as the subject. */
+    /**
+     * The ID token of a task, with the path of its app, pod or job as the subject. A preview runs unreviewed code, so
+     * what other systems grant to its team must not apply to it.
+     */
     public String sign(TaskIdentity task, boolean inPreview, IdentityKeys identity, Instant now) {
+        String team = TeamsView.topLevel(PathId.absolute(task.path()));
         return sign(
                 new JWTClaimsSet.Builder()
                         .issuer(identity.issuer())
                         .subject(task.path())
                         .audience(task.audience())
-                        .claim("team", TeamsView.topLevel(PathId.absolute(task.path())))
+                        .claim("team", inPreview ? team + ":previews" : team)
                         .claim(PREVIEW, String.valueOf(inPreview))
                         .issueTime(Date.from(now))
                         .expirationTime(Date.from(now.plusSeconds(task.seconds()))),

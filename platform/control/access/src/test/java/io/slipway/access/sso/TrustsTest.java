@@ -12,9 +12,11 @@ import io.slipway.access.teams.PreviewPaths;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Precondition;
+import io.slipway.json.Json;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.TaskIdentity;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
@@ -229,6 +231,10 @@ class TrustsTest {
                 .identityToken(new TaskIdentity("/shop/pr-7/worker", "slipway", 60))
                 .orElseThrow();
 
+        assertThat(Stream.of(own, inPreview)
+                        .map(token -> Json.parse(Base64.getUrlDecoder().decode(token.split("\\.")[1])))
+                        .map(claims -> claims.path("team").asText()))
+                .containsExactly("shop", "shop:previews");
         assertThat(secret(own, "shop/key")).as("it is no login").isEqualTo(401);
         assertThat(exchange(inPreview, "").text()).contains("task is in a preview");
         for (int status : List.of(200, 200, 403)) {
