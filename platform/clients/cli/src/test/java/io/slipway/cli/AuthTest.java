@@ -187,6 +187,7 @@ class AuthTest {
                 "--role",
                 "viewer");
         assertThat(run.err()).isEmpty();
+        assertThat(run.out()).contains("as developer of /team and viewer of all teams.");
         assertThat(door.bodies("PUT /acs/api/v1/users/ann"))
                 .containsExactly("{\"description\":\"\",\"password\":\"long enough\"}");
         assertThat(door.bodies("PUT /acs/api/v1/users/ann/grants"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.slipway.testing.Ports;
 import java.nio.charset.StandardCharsets;
@@ -526,18 +527,19 @@ abstract class UiJourneys extends UiPart {
     }
 
     private void addUser(String name, String path) {
-        fillDialog(
-                "Users and tokens",
-                "Add a user",
-                "Add",
-                "Name",
-                name,
-                "Password",
-                PASSWORD,
-                "Repeat",
-                PASSWORD,
-                "Path",
-                path);
+        fillDialog("Users and tokens", "Add a user", "Add", "Name", name, "Password", PASSWORD, "Repeat", PASSWORD);
+        ui.sees(name);
+        assertThat(slipway.json("/acs/api/v1/users/" + name).path("grants").toString())
+                .as("the defaults give no role")
+                .isEqualTo("[]");
+        ui.page()
+                .locator("tr", new Page.LocatorOptions().setHasText(name))
+                .getByText("Add a role")
+                .click();
+        ui.click("Add");
+        ui.sees("Choose the team of this viewer");
+        ui.fill("Path", path);
+        ui.confirm("Add");
     }
 
     private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {

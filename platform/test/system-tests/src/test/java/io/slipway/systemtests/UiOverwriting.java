@@ -119,6 +119,8 @@ abstract class UiOverwriting extends UiPart {
         ui.click("Add");
         ui.sees("The two passwords differ");
         ui.fill("Repeat", PASSWORD);
+        ui.click("Add");
+        ui.sees("Choose a role for /lab");
         ui.field("Role").selectOption("admin");
         ui.click("Add");
         ui.sees("is for the whole cluster");

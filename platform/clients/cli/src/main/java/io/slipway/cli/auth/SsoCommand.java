@@ -29,9 +29,7 @@ final class SsoCommand {
         terminal.line(
                 "checks:  every " + span(sso.get("recheckSeconds")) + ", valid for " + span(sso.get("validSeconds")));
         for (Json role : sso.get("roles").items()) {
-            String path = role.get("path").text("/");
-            terminal.line("role:    " + role.get("group").text("") + "="
-                    + role.get("role").text("") + (path.equals("/") ? "" : ":" + path));
+            terminal.line("role:    " + role.get("group").text("") + "=" + UserList.grant(role));
         }
         sso.get("problem").text().filter(text -> !text.isEmpty()).ifPresent(text -> terminal.line("problem: " + text));
         terminal.line("The client at the provider must allow these redirect addresses:");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -102,8 +103,12 @@ final class UserCommand {
                 client().accounts().remove(uid());
                 throw refused;
             }
+            String given = roles.stream()
+                    .map(Add::parsed)
+                    .map(parts -> inWords(parts[0], parts[1]))
+                    .collect(Collectors.joining(" and ", " as ", "."));
             report((key == null ? "User " : "Service account ") + uid() + " was created"
-                    + (roles.isEmpty() ? " without any role. Grant one with 'slipway auth user grant'." : "."));
+                    + (roles.isEmpty() ? " without any role. Grant one with 'slipway auth user grant'." : given));
         }
 
         static String[] parsed(String role) {
@@ -122,6 +127,10 @@ final class UserCommand {
                 throw new CommandException("cannot read the key " + file + ": " + e);
             }
         }
+    }
+
+    private static String inWords(String role, String path) {
+        return role + " of " + (path.equals("/") ? "all teams" : path);
     }
 
     /** Asks for a password twice, or reads it once from standard input. */
@@ -196,7 +205,7 @@ final class UserCommand {
                 arity = "0..1",
                 paramLabel = "PATH",
                 defaultValue = "/",
-                description = "Path that the role applies to.")
+                description = "Path that the role applies to. Default: /, which is all teams.")
         private String path = "/";
 
         AboutRole(Context context) {
@@ -229,7 +238,7 @@ final class UserCommand {
         @Override
         protected void run() {
             client().accounts().grant(uid(), role(), path());
-            report(uid() + " is " + role() + " of " + path() + ".");
+            report(uid() + " is " + inWords(role(), path()) + ".");
         }
     }
 
@@ -246,7 +255,7 @@ final class UserCommand {
         @Override
         protected void run() {
             client().accounts().revoke(uid(), role(), path());
-            report(uid() + " is no longer " + role() + " of " + path() + ".");
+            report(uid() + " is no longer " + inWords(role(), path()) + ".");
         }
     }
 }

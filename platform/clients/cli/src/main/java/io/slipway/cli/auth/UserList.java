@@ -38,13 +38,20 @@ final class UserList extends ApiCommand {
         table.print(terminal());
     }
 
+    /** As {@code --role} takes it. A role that could have a path says that it has none. */
+    static String grant(Json grant) {
+        String role = grant.get("role").text("");
+        String path = grant.get("path").text("/");
+        if (!path.equals("/")) {
+            return role + ":" + path;
+        }
+        return role.equals("viewer") || role.equals("developer") ? role + " (all teams)" : role;
+    }
+
     static String grants(Json user) {
         String grants = Stream.of("grants", "group_grants")
                 .flatMap(field -> user.get(field).items().stream())
-                .map(grant -> {
-                    String path = grant.get("path").text("/");
-                    return grant.get("role").text("") + (path.equals("/") ? "" : ":" + path);
-                })
+                .map(UserList::grant)
                 .distinct()
                 .collect(Collectors.joining(", "));
         return grants.isEmpty() ? "none" : grants;

@@ -3,17 +3,29 @@
 import { html } from 'htm/preact';
 import { useState } from 'preact/hooks';
 import { send, withQuery } from '../core/api.js';
+import { useData } from '../core/data.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Address, Card, Empty, Folded, Heading, Note, Status, Tabs, Time } from '../parts/basics.js';
 import { List, useList } from '../parts/table.js';
 
 const ROLES = ['viewer', 'developer', 'owner', 'operator', 'admin'];
+const NO_ROLE = 'no role';
 const TOKENS = '/acs/api/v1/tokens';
 
 const path = uid => `/acs/api/v1/users/${encodeURIComponent(uid)}`;
-const grant = (uid, values) => send('PUT', `${path(uid)}/grants`, { role: values.role, path: values.path });
-const describe = one => (one.path === '/' ? one.role : `${one.role} of ${one.path}`);
+const isForCluster = role => role === 'operator' || role === 'admin';
+const describe = one => `${one.role} of ${one.path === '/' ? 'all teams' : one.path}`;
+
+function chosenGrant({ role, path: given }) {
+  if (role === NO_ROLE) throw new Error(`Choose a role for ${given}, or leave the path empty. Nothing was changed.`);
+  if (!given && !isForCluster(role)) {
+    throw new Error(`Choose the team of this ${role}, such as /shop, or / for all teams. Nothing was changed.`);
+  }
+  return { role, path: given || '/' };
+}
+
+const grant = (uid, values) => send('PUT', `${path(uid)}/grants`, chosenGrant(values));
 
 const Password = ({ name = 'password', label, autocomplete = 'new-password' }) =>
   html`<${Input} name=${name} label=${label} type="password" autocomplete=${autocomplete} required />`;
@@ -25,9 +37,13 @@ function newPassword({ password, again }) {
   return password;
 }
 
-const RoleInputs = () => html`
-  <${Input} name="role" label="Role" options=${ROLES} />
-  <${Input} name="path" label="Path" value="/" required help="The group of a viewer or developer; / for the other roles." />`;
+function RoleInputs({ roles = ROLES }) {
+  const teams = useData('/slipway/v1/teams').data?.teams ?? [];
+  return html`
+    <${Input} name="role" label="Role" options=${roles} help="An operator or admin is one of all teams." />
+    <${Input} name="path" label="Path" list="teams" help="The team or group of a viewer, developer or owner; / means all teams." />
+    <datalist id="teams">${teams.map(team => html`<option value="/${team.name}" />`)}</datalist>`;
+}
 
 const Roles = ({ user }) => user.grants.map(one => html`
   <div class="row">
@@ -68,12 +84,14 @@ const USERS = [
 
 function Users() {
   const add = values => send('PUT', path(values.uid), {
-    description: values.description, password: newPassword(values), grants: [{ role: values.role, path: values.path }],
+    description: values.description,
+    password: newPassword(values),
+    grants: values.role === NO_ROLE && !values.path ? [] : [chosenGrant(values)],
   });
   const tools = html`
     <${Action} label="Add a user" confirm="Add" kind="primary" run=${add} done="Added the user.">
       <${Input} name="uid" label="Name" required /><${Input} name="description" label="Description" />
-      <${NewPassword} label="Password" /><${RoleInputs} />
+      <${NewPassword} label="Password" /><${RoleInputs} roles=${[NO_ROLE, ...ROLES]} />
     <//>`;
   return html`<${List} list=${useList('users', { sort: 'id', watch: { users: '*' } })} label="Users" columns=${USERS} tools=${tools} />`;
 }
