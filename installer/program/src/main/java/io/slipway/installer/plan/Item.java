@@ -169,7 +169,7 @@ public sealed interface Item {
 
         @Override
         public String make() {
-            return "make_sealed " + name + " <<'END'\n" + base64(content) + "END";
+            return "make_sealed " + name + " " + Layout.PROXY + " <<'END'\n" + base64(content) + "END";
         }
 
         @Override

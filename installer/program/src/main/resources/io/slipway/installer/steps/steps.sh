@@ -62,18 +62,48 @@ make_file() { # PATH OWNER MODE <BASE64
 }
 
 unseal() { systemd-creds decrypt --name=log-key "$R$1" -; }
-look_sealed() { # PATH
-  if [ -f "$R$1" ]; then echo "sealed $(unseal "$1" 2>/dev/null | digest)"; else echo absent; fi
+has_tpm() { [ -e "$R/dev/tpmrm0" ]; }
+look_sealed() { # PATH: PATH.tpm has the digest of a file that was sealed with the TPM
+  if [ ! -f "$R$1" ]; then
+    echo absent
+  elif has_tpm && [ "$(digest <"$R$1")" != "$(cat "$R$1.tpm" 2>/dev/null)" ]; then
+    echo "sealed without the TPM"
+  else
+    echo "sealed $(unseal "$1" 2>/dev/null | digest)"
+  fi
 }
-make_sealed() { # PATH <BASE64
+seal() { # PATH OPTION... <BASE64: replaces the file only by one that can be opened
+  sealed=$1; shift
+  (umask 077; base64 -d | systemd-creds encrypt --name=log-key - "$R$sealed.slipway-new" "$@") &&
+    unseal "$sealed.slipway-new" >/dev/null && sync "$R$sealed.slipway-new" && mv -f "$R$sealed.slipway-new" "$R$sealed"
+}
+# Left to itself, systemd does without a TPM that it cannot use, and binds the key to PCR 7, which updates of Secure Boot
+# change. systemd 252 cannot open a key that is bound to no PCR, so it gets PCR 16, which nothing extends.
+seal_with_tpm() { printf '%s\n' "$2" | seal "$1" --with-key=host+tpm2 --tpm2-pcrs=16 && digest <"$R$1" >"$R$1.tpm"; }
+provide_tpm_libraries() ( # PROXY_FILE: their packages have other names in each release, but the tools need them all
+  if [ -f "$R$1" ]; then set -a; . "$R$1"; set +a; fi
+  if command -v apt-get >/dev/null 2>&1; then
+    apt-get -q update &&
+      DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 --no-remove --no-install-recommends install tpm2-tools
+  elif manager=$(command -v dnf || command -v yum); then
+    "$manager" -y install tpm2-tools
+  fi </dev/null
+)
+make_sealed() { # PATH PROXY_FILE <BASE64
   version=$(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')
   if [ "${version:-0}" -lt 250 ] || ! command -v systemd-creds >/dev/null 2>&1; then
     echo "'seal-log-key: true' needs systemd 250 or later with systemd-creds, and this host has systemd ${version:-of an unknown version};" \
       "upgrade it, or remove that line from cluster.yaml" >&2
     return 1
   fi
-  fresh=$R$1.slipway-new
-  (umask 077; base64 -d | systemd-creds encrypt --name=log-key - "$fresh") && sync "$fresh" && mv -f "$fresh" "$R$1"
+  has_tpm || { seal "$1" --with-key=host; return; }
+  keys=$(cat)
+  seal_with_tpm "$1" "$keys" 2>/dev/null && return
+  provide_tpm_libraries "$2"
+  seal_with_tpm "$1" "$keys" && return
+  echo "cannot seal the key of the log with this host's TPM; install tpm2-tools and check the TPM with 'tpm2_getrandom 1'," \
+    "or remove 'seal-log-key: true' from cluster.yaml" >&2
+  return 1
 }
 log_keys() { # prints the keys of the log that this host has
   cat "$R/var/lib/slipway/master/log.key" "$R/etc/slipway/log.key" 2>/dev/null
@@ -533,7 +563,7 @@ remove_master() { # removes the master from a host that keeps its agent
   systemctl stop slipway-master.service 2>/dev/null
   rm -rf "$R/etc/systemd/system/slipway-master.service" "$R/etc/slipway/master.conf" "$R/etc/slipway/initial-admin" \
     "$R/etc/slipway/tls/master" "$R/var/lib/slipway/master" "$R/var/lib/slipway/master.replaced" \
-    "$R/var/lib/slipway-master-jdk" "$R/etc/slipway/log.key" "$R/etc/slipway/log.key.sealed" \
+    "$R/var/lib/slipway-master-jdk" "$R/etc/slipway/log.key" "$R/etc/slipway/log.key.sealed" "$R/etc/slipway/log.key.sealed.tpm" \
     "$(started_of slipway-master.service)" "$(kept_of slipway-master.service)" || return 1
   systemctl daemon-reload
 }

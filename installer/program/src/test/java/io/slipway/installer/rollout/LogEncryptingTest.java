@@ -10,6 +10,10 @@ import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.testing.FolderMachine;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
+import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -163,6 +167,58 @@ class LogEncryptingTest {
         master.logKey = saved.read().newest().orElseThrow();
         deliver(SEALED, true);
         assertThat(cluster.starts()).as("systemd reads the key at the start").hasSize(starts.size() + 2);
+    }
+
+    @Test
+    @Needs(Need.TPM)
+    void aHostWithATpmSealsWithItOrFailsAndOutlivesAnUpdateOfSecureBoot(@TempDir Path tpm) throws IOException {
+        String device = "swtpm:path=" + tpm.resolve("socket");
+        haveSystemd(252);
+        m1.replaceTool("apt-get", "echo \"$*\" >>" + tpm.resolve("packages"));
+        // Without the kernel's resource manager, the sessions of earlier calls fill the TPM.
+        m1.replaceTool(
+                "systemd-creds",
+                "tpm2_flushcontext -T " + device + " -t -l -s </dev/null >/dev/null 2>&1\nSYSTEMD_CREDENTIAL_SECRET="
+                        + tpm.resolve("secret") + " exec /usr/bin/systemd-creds --tpm2-device=" + device + " \"$@\"");
+        List<String> unseal = List.of(
+                m1.known().resolveSibling("tools/systemd-creds").toString(),
+                "decrypt",
+                "--name=log-key",
+                m1.root() + KEY + ".sealed",
+                "-");
+        deploy(SEALED);
+        Files.createFile(Files.createDirectories(m1.root().resolve("dev")).resolve("tpmrm0"));
+
+        assertThatThrownBy(() -> deploy(SEALED))
+                .hasMessageContaining("cannot seal the key of the log with this host's TPM");
+        assertThat(tpm.resolve("packages")).content().contains("install tpm2-tools");
+        assertThat(Commands.run(unseal, ""))
+                .as("the earlier file")
+                .isEqualTo(saved.read().text());
+
+        String simulator = "swtpm socket --tpm2 --tpmstate dir=. --flags not-need-init,startup-clear"
+                + " --server type=unixio,path=socket --ctrl type=unixio,path=socket.ctrl";
+        Process running = new ProcessBuilder(simulator.split(" "))
+                .directory(tpm.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            Await.until(
+                    "the TPM", () -> Files.exists(tpm.resolve("socket.ctrl")) && Files.exists(tpm.resolve("socket")));
+            deploy(SEALED);
+            Commands.run("tpm2_pcrextend", "-T", device, "7:sha256=" + "ab".repeat(32));
+
+            assertThat(Commands.run(unseal, "")).isEqualTo(saved.read().text());
+            Rollout again = rollout(SEALED);
+            assertThat(again.plan(again.nodes(setting(SEALED).inventory().hosts()))
+                            .values())
+                    .allMatch(List::isEmpty);
+        } finally {
+            running.destroyForcibly().onExit().join();
+        }
+        assertThat(Commands.attempt(unseal, "", Map.of()).exitCode())
+                .as("with a copy of the disk")
+                .isNotZero();
     }
 
     @ParameterizedTest

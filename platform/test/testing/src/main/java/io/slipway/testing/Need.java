@@ -76,6 +76,9 @@ public enum Need {
             "sops and age (micromamba create -p ~/.cache/sops --override-channels -c conda-forge go-sops;"
                     + " apt-get install age)",
             programs("age-keygen") + " && [ -x \"$HOME/.cache/sops/bin/sops\" ]"),
+    TPM(
+            "root and a simulated TPM (apt-get install systemd swtpm tpm2-tools libtss2-tcti-swtpm0)",
+            "[ \"$(id -u)\" = 0 ] && " + programs("/usr/bin/systemd-creds", "swtpm", "tpm2_pcrextend")),
     WIREGUARD("WireGuard (apt-get install wireguard-tools wireguard-go)", programs("wg", "wireguard-go")),
     SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
 
