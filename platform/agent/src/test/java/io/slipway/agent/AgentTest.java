@@ -218,7 +218,10 @@ class AgentTest {
         FromAgent.Register again = master.registrations().get(1);
         assertThat(again.info().id()).isEqualTo(RecordingMaster.AGENT);
         assertThat(again.tasks()).extracting(task -> task.task().taskId()).containsExactlyInAnyOrder(stays, ends);
-        assertThat(again.tasks()).allMatch(task -> task.latest().state() == TaskState.TASK_RUNNING);
+        // Another thread reads the exit record, before or after the registration.
+        assertThat(again.tasks())
+                .allMatch(task -> task.latest().state() == TaskState.TASK_RUNNING
+                        || (task.task().taskId().equals(ends) && task.latest().state() == TaskState.TASK_FAILED));
         assertThat(again.frameworks()).containsExactly(TestTasks.FRAMEWORK);
         assertThat(pid(get("/state").text(), stays)).isEqualTo(pid(before, stays));
         // The agent repeats this report if it stopped before it had saved the acknowledgement.
