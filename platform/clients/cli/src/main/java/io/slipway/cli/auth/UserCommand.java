@@ -205,7 +205,7 @@ final class UserCommand {
                 arity = "0..1",
                 paramLabel = "PATH",
                 defaultValue = "/",
-                description = "Path that the role applies to. Default: /, which is all teams.")
+                description = "Path that the role applies to; / is all teams. Default: /.")
         private String path = "/";
 
         AboutRole(Context context) {
