@@ -445,7 +445,7 @@ public final class Agent {
         tasks.all().stream()
                 .map(TaskRun::record)
                 .forEach(record -> diskGuard.ifPresentOrElse(guard -> guard.watch(record), () -> spaces.watch(record)));
-        var unused = spaces.renew();
+        var _ = spaces.renew();
         jdkWatch.check(tasks.all().stream()
                 .filter(TaskRun::active)
                 .map(TaskRun::record)

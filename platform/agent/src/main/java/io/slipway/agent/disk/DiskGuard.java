@@ -164,7 +164,7 @@ public final class DiskGuard {
     private void read(String mount, Disk disk) {
         if (!disk.reading) {
             disk.reading = true;
-            var unused = CompletableFuture.supplyAsync(() -> diskOf(Path.of(mount)), services.blocking())
+            var _ = CompletableFuture.supplyAsync(() -> diskOf(Path.of(mount)), services.blocking())
                     .whenComplete((space, failure) -> onLoop(() -> {
                         disk.reading = false;
                         if (space != null) {
@@ -218,7 +218,7 @@ public final class DiskGuard {
         gauge.busy = true;
         gauge.startNanos = now();
         Path folder = gauge.claim.folder();
-        var unused = used(gauge)
+        var _ = used(gauge)
                 .thenApplyAsync(bytes -> new Measured(diskOf(folder).name(), bytes), services.blocking())
                 .whenComplete((measured, failure) -> onLoop(() -> {
                     gauge.busy = false;
@@ -267,7 +267,7 @@ public final class DiskGuard {
 
     /** Unlike the loop's queue, a timer takes the action also under overload. */
     private void onLoop(Runnable action) {
-        var unused = services.loop().schedule(Duration.ZERO, action);
+        var _ = services.loop().schedule(Duration.ZERO, action);
     }
 
     private long now() {

@@ -135,7 +135,7 @@ public final class UsageMonitor {
                 CompletableFuture.supplyAsync(machine::read, services.blocking()),
                 services.loop().clock().nanoTime());
         round = started;
-        var unused = CompletableFuture.allOf(usages.values().toArray(CompletableFuture[]::new))
+        var _ = CompletableFuture.allOf(usages.values().toArray(CompletableFuture[]::new))
                 .runAfterBothAsync(started.reading(), () -> finish(started), services.loop());
     }
 
