@@ -32,3 +32,9 @@
   examples: '^slipway health --production'
   facts: ['^[-+] out: next: slipway backup schedule ']
   changelog: A schedule of backups includes volumes unless you switch that off
+- cli: [new]
+  examples: 'slipway auth user (add|list|grant)'
+  facts:
+    - '^[-+] out: User \S+ was created( as \w+ of [/\w ]+)?\.$'
+    - '^[-+] out: ann (is operator of (/|all teams)\.|person developer:/team, viewer( \(all teams\))?)$'
+  changelog: The commands say when a role is for all teams
