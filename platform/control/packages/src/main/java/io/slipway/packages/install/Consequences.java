@@ -44,13 +44,12 @@ public final class Consequences {
     /** What other options would delete, in words. A service that does not answer may lose anything. */
     public CompletableFuture<List<String>> ofUpdate(
             Caller caller, Installed installed, StoredData data, JsonNode before, JsonNode after) {
-        ObjectNode values = data.values(after);
         List<String> expired = data.expired(before, after);
-        if (values.equals(data.values(before))) {
+        if (!data.mayDelete(before, after)) {
             return CompletableFuture.completedFuture(expired);
         }
         String app = installed.keeper(data);
-        return ask(caller, app, values)
+        return ask(caller, app, data.values(after))
                 .thenApply(report -> report.path("deletes")
                         .valueStream()
                         .map(JsonNode::asText)

@@ -19,8 +19,10 @@ import java.util.stream.Stream;
  * @param elsewhere whether the data is in other services, from which that app can delete it
  * @param options those that can delete data, each with a pattern for the parts of its value that can
  * @param periods the options that say how long data is kept, such as {@code 15d}, each with that data in words
+ * @param onlyIf a flag without which the {@code options} delete nothing; empty for none
  */
-public record StoredData(String app, boolean elsewhere, Map<String, String> options, Map<String, String> periods) {
+public record StoredData(
+        String app, boolean elsewhere, Map<String, String> options, Map<String, String> periods, String onlyIf) {
     private static final Pattern PERIOD = Pattern.compile("(\\d{1,9})([hdwy])");
     private static final Map<String, Long> HOURS = Map.of("h", 1L, "d", 24L, "w", 7 * 24L, "y", 365 * 24L);
 
@@ -36,7 +38,18 @@ public record StoredData(String app, boolean elsewhere, Map<String, String> opti
         json.path("options").forEachEntry((name, pattern) -> options.put(name, pattern.asText()));
         Map<String, String> periods = new TreeMap<>();
         json.path("periods").forEachEntry((name, data) -> periods.put(name, data.asText()));
-        return new StoredData(json.path("app").asText(), json.path("elsewhere").asBoolean(), options, periods);
+        return new StoredData(
+                json.path("app").asText(),
+                json.path("elsewhere").asBoolean(),
+                options,
+                periods,
+                json.path("onlyIf").asText());
+    }
+
+    /** Whether the service has to be asked what an update deletes, given the options with their defaults. */
+    public boolean mayDelete(JsonNode before, JsonNode after) {
+        return (onlyIf.isEmpty() || value(after, onlyIf).equals("true"))
+                && !values(after).equals(values(before));
     }
 
     /** What shorter periods delete, in words, given the options with their defaults. */

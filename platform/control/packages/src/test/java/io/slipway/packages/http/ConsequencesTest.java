@@ -89,6 +89,20 @@ class ConsequencesTest {
     }
 
     @Test
+    void rulesThatAreSwitchedOffNeedNone() {
+        cosmos.post("/package/install", "install", 2, "{\"packageName\":\"registry\"}");
+        cosmos.report = HttpResponse.json(200, "{\"deletes\":[\"2 manifests of web\"]}");
+        String update = "{\"appId\":\"registry\",\"replace\":false,"
+                + "\"options\":{\"node\":{\"program\":\"registry\"},\"retention\":{%s}}}";
+
+        assertThat(cosmos.service("update", update.formatted("\"keep-days\":1")).status())
+                .isEqualTo(200);
+        assertThat(cosmos.service("update", update.formatted("\"enabled\":true"))
+                        .text())
+                .contains("DeletesData", "2 manifests of web");
+    }
+
+    @Test
     void aShorterPeriodNeedsConsent() {
         cosmos.post("/package/install", "install", 2, "{\"packageName\":\"monitoring\",\"packageVersion\":\"0.3.0\"}");
         String update =
