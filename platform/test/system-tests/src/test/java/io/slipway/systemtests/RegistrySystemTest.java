@@ -129,7 +129,7 @@ class RegistrySystemTest {
                 .contains("node.program");
         cli(
                 "admin",
-                "package update registry --wait --set node.program=docker-registry --set security.teams=true"
+                "package update registry --wait --yes --set node.program=docker-registry --set security.teams=true"
                         + " --set retention.enabled=true --set retention.keep-last=1 --set retention.keep-days=0"
                         + " --set retention.quiet-seconds=2 --set retention.hour=-1"
                         + " --set service.account-token=registry/account --timeout 90s");
