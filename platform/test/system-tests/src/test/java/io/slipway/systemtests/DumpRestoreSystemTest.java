@@ -121,8 +121,8 @@ class DumpRestoreSystemTest {
             """);
         cli(
                 0,
-                "backup schedule --keep 1 --keep-days 0 --read-back never --key-file " + folder.resolve("key")
-                        + " --to " + folder.resolve("store"));
+                "backup schedule --cron @yearly --keep 1 --keep-days 0 --read-back never --key-file "
+                        + folder.resolve("key") + " --to " + folder.resolve("store"));
 
         Files.delete(source);
         assertThat(cli(1, "backup run")).contains("backup.before has ended with 1");
@@ -149,7 +149,10 @@ class DumpRestoreSystemTest {
         for (Path volume : volumes()) {
             Files.writeString(volume.resolve("rows"), "row");
         }
-        cli(0, "backup schedule --key-file " + folder.resolve("key") + " --to " + folder.resolve("store"));
+        cli(
+                0,
+                "backup schedule --cron @yearly --key-file " + folder.resolve("key") + " --to "
+                        + folder.resolve("store"));
 
         assertThat(cli(0, "backup volume restore /late --yes"))
                 .contains("backup.restore", "slipway volume accept /late");

@@ -111,7 +111,8 @@ class ImageVolumesSystemTest {
         start(Slipway.LAUNCHER);
         deploy("/db", "backup: {before: 'echo x >>/db/starts'}");
         awaitStart("/db", 1);
-        cli("backup schedule --key-file " + folder.resolve("key") + " --to " + folder.resolve("backups"));
+        cli("backup schedule --cron @yearly --key-file " + folder.resolve("key") + " --to "
+                + folder.resolve("backups"));
         cli("app restart /db --wait");
         awaitStart("/db", 3);
         cli("app restart /db --wait");

@@ -85,7 +85,8 @@ class KafkaBackupsSystemTest {
         createTopics(client);
         write(client, "first");
         String key = " --key-file " + folder.resolve("key");
-        assertThat(cli("backup schedule --to " + folder.resolve("store") + key)).contains("1 of 1 backed up");
+        assertThat(cli("backup schedule --cron @yearly --to " + folder.resolve("store") + key))
+                .contains("1 of 1 backed up");
         write(client, "second");
         try (Admin admin = Admin.create(client)) {
             admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1)))

@@ -92,7 +92,7 @@ class VolumeBackupsSystemTest {
     }
 
     private String schedule(String location) {
-        return "backup schedule --key-file " + folder.resolve("key") + " --to " + location;
+        return "backup schedule --cron @yearly --key-file " + folder.resolve("key") + " --to " + location;
     }
 
     /** Ends all processes, and starts a copy of the cluster from a backup of its masters, with a new node. */
