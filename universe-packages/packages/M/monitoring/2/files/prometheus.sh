@@ -16,7 +16,7 @@ if [ -s data/slipway-retention ] && read -r kept installation <data/slipway-rete
   [ "$installation" != "${SLIPWAY_INSTALLATION:-}" ] && [ "$(hours "$RETENTION")" -lt "$(hours "$kept")" ]; then
   echo "An earlier installation kept the samples in this volume for $kept, and $RETENTION would delete the older ones." \
     "Start with that, and shorten it afterwards if you wish:" \
-    "slipway package update /$SERVICE --set prometheus.retention=$kept" >&2
+    "slipway package update monitoring --app-id /$SERVICE --set prometheus.retention=$kept" >&2
   exit 1
 fi
 echo "$RETENTION ${SLIPWAY_INSTALLATION:-}" >data/slipway-retention || true # a full volume must not prevent the start

@@ -39,7 +39,8 @@ final class KeptRetention {
             if (loss.isPresent()) {
                 return Optional.of("retention.rules would delete " + loss.get() + ", which an earlier installation has"
                         + " kept. Start with its rules, and shorten them afterwards if you wish:"
-                        + " slipway package update " + name + " --yes --set 'retention.rules=" + kept.retention()
+                        + " slipway package update timeseries --app-id " + name + " --yes --set 'retention.rules="
+                        + kept.retention()
                         + "'");
             }
         }

@@ -25,6 +25,7 @@ public final class RetentionVariables {
                             "A change of " + String.join(", ", changed) + " can delete data of " + before.id()
                                     + ". Change the option instead, which says how much and asks:"
                                     + " slipway package update "
+                                    + before.labels().getOrDefault("DCOS_PACKAGE_NAME", "NAME") + " --app-id "
                                     + before.labels()
                                             .getOrDefault(
                                                     "SLIPWAY_PACKAGE_GROUP",

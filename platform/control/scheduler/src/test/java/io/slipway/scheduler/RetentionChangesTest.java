@@ -35,7 +35,7 @@ class RetentionChangesTest {
     }
 
     private static void assertRefused(String variable, ThrowingCallable change) {
-        assertThatThrownBy(change).hasMessageContainingAll("A change of " + variable, "slipway package update " + ID);
+        assertThatThrownBy(change).hasMessageContainingAll("A change of " + variable, "update NAME --app-id " + ID);
     }
 
     @BeforeEach

@@ -98,7 +98,8 @@ class DataAlertsTest {
 
         launch("", "second", "23h");
         assertThat(prometheus.exitCode(Duration.ofMinutes(1))).isEqualTo(1);
-        assertThat(prometheus.output()).contains("package update /monitoring --set prometheus.retention=1d");
+        assertThat(prometheus.output())
+                .contains("update monitoring --app-id /monitoring --set prometheus.retention=1d");
 
         for (String retention : List.of("1w", "2h")) {
             Files.delete(sandbox.resolve("log"));

@@ -132,7 +132,7 @@ class SeveralPipelinesTest {
                 assertThat(schema.process().exitCode(Pipeline.LONG)).isEqualTo(2);
                 assertThat(schema.process().output())
                         .containsPattern("would delete [0-9,]+ points of .*meter")
-                        .contains("package update /first --yes --set 'retention.rules='");
+                        .contains("update timeseries --app-id /first --yes --set 'retention.rules='");
             }
             assertThat(has(common, "meter")).isTrue();
 

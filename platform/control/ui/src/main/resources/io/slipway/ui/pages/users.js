@@ -40,7 +40,7 @@ function newPassword({ password, again }) {
 function RoleInputs({ roles = ROLES }) {
   const teams = useData('/slipway/v1/teams').data?.teams ?? [];
   return html`
-    <${Input} name="role" label="Role" options=${roles} help="An operator or admin is one of all teams." />
+    <${Input} name="role" label="Role" options=${roles} help="An operator or admin has rights in all teams." />
     <${Input} name="path" label="Path" list="teams" help="The team or group of a viewer, developer or owner; / means all teams." />
     <datalist id="teams">${teams.map(team => html`<option value="/${team.name}" />`)}</datalist>`;
 }

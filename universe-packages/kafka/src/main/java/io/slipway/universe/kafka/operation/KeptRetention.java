@@ -53,7 +53,8 @@ public record KeptRetention(Path data) {
                 .filter(line -> !line.startsWith(HOURS) && !line.startsWith(INSTALLATION))
                 .toList();
         return "an earlier installation kept the records in this volume for longer, and this one would delete them."
-                + " Start with its retention, and shorten that afterwards if you wish: slipway package update " + app
+                + " Start with its retention, and shorten that afterwards if you wish:"
+                + " slipway package update kafka --app-id " + app
                 + " --yes --set kafka.retention-hours=" + kept.get(HOURS) + ", with "
                 + (others.isEmpty() ? "no retention" : String.join(" and ", others)) + " in kafka.server-properties";
     }

@@ -104,7 +104,7 @@ class RestoredVolumeTest {
         volume.keepOnlyCopy();
 
         assertThatThrownBy(() -> new KeptRetention(data).replace("/other", "second", 168, ""))
-                .hasMessageContaining("update /other --yes --set kafka.retention-hours=720");
+                .hasMessageContaining("update kafka --app-id /other --yes --set kafka.retention-hours=720");
     }
 
     @Test
