@@ -25,9 +25,12 @@ end() {
 }
 rm -f leaving
 watcher=
+early=
+trap 'early=yes' TERM # this script must not end before the node
 "$@" &
 node=$!
 trap end TERM
+[ -z "$early" ] || end
 while :; do
   wait "$node"
   code=$?
