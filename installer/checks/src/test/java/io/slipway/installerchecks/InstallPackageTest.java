@@ -23,7 +23,7 @@ class InstallPackageTest {
             until grep -q 'is ready' up.log; do kill -0 $up; sleep 0.2; done
             echo '{"id": "/here", "cmd": "sleep 600", "cpus": 0.01, "mem": 16}' | slipway app add -f - --wait
             slipway app list
-            curl -fsSL http://127.0.0.1:7070/docs/download.md
+            curl -fsSL -H "Authorization: Bearer $(slipway auth token)" http://127.0.0.1:7070/docs/download.md
             """;
 
     @TempDir

@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
 final class RestoreCommand extends RecoveryCommand {
     private static final List<String> UNDONE = List.of(
             "Apps, pods, jobs, packages, secrets, teams, quotas and policies are as they were then.",
-            "Removed users, revoked tokens and agents, and old passwords work again: revoke them again.",
+            "Access that was revoked since stays revoked, unless the report says otherwise.",
             "Users and API tokens that were added since are gone.",
             "Backups lack the files of bundles: import each one again with 'slipway bundle import FILE'.");
 

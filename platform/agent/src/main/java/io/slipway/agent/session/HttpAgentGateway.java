@@ -2,8 +2,6 @@ package io.slipway.agent.session;
 
 import io.slipway.http.BearerToken;
 import io.slipway.http.HttpTransport;
-import io.slipway.mesosapi.Confinement;
-import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
@@ -12,10 +10,8 @@ import io.slipway.runtime.loop.EventLoop;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * it ends. Thread-safe.
  */
 public final class HttpAgentGateway implements AgentGateway {
-    private static final String URL_VARIABLE = "SLIPWAY_URL";
-    private static final String TOKEN_VARIABLE = "SLIPWAY_TOKEN";
-    private static final int TOKEN_BYTES = 32;
-
     private volatile List<Master> masters;
     private final Optional<BearerToken> token;
     private final Function<URI, HttpTransport> transports;
@@ -45,13 +37,6 @@ public final class HttpAgentGateway implements AgentGateway {
     private final AtomicInteger next = new AtomicInteger();
     private final AtomicInteger asked;
     private final AtomicReference<@Nullable Master> first = new AtomicReference<>();
-
-    /**
-     * The address at which the tasks of this machine reach the masters.
-     *
-     * @param tokens whether each task needs a token of its own there
-     */
-    public record TasksDoor(URI address, boolean tokens) {}
 
     /** A master's front door. */
     record Master(URI address, HttpTransport transport) {}
@@ -195,45 +180,12 @@ public final class HttpAgentGateway implements AgentGateway {
 
     /** A message of the master as the agent gets it: tasks get the address on this machine instead of {@code door}. */
     ToAgent forThisMachine(ToAgent message, URI door) {
-        if (tasksDoor.isEmpty() || !(message instanceof ToAgent.Run run)) {
-            return message;
-        }
-        TaskInfo task = run.task();
-        Map<String, String> environment = new LinkedHashMap<>(task.command().environment());
-        TasksDoor here = tasksDoor.get();
-        boolean requested = task.labels().containsKey(TaskInfo.DOOR_LABEL) && environment.containsKey(URL_VARIABLE);
-        if (requested || door.toString().equals(environment.get(URL_VARIABLE))) {
-            environment.put(URL_VARIABLE, here.address.toString());
-            if (here.tokens) {
-                environment.put(TOKEN_VARIABLE, ids.hex(TOKEN_BYTES));
-            }
-        } else if (here.tokens && Confinement.of(task).isPresent()) {
-            environment.putIfAbsent(TOKEN_VARIABLE, ids.hex(TOKEN_BYTES)); // for its Java and its image
-        }
-        return new ToAgent.Run(run.framework(), with(task, environment));
+        return tasksDoor.map(here -> here.forTasks(message, door, ids)).orElse(message);
     }
 
-    /** A message of the agent as the masters get it: the tokens of tasks stay on this machine. */
+    /** A message of the agent as the masters get it. */
     FromAgent forTheMasters(FromAgent message) {
-        if (!(message instanceof FromAgent.Register register)
-                || tasksDoor.filter(TasksDoor::tokens).isEmpty()) {
-            return message;
-        }
-        return new FromAgent.Register(
-                register.info(),
-                register.tasks().stream().map(HttpAgentGateway::withoutToken).toList(),
-                register.frameworks());
-    }
-
-    private static FromAgent.RunningTask withoutToken(FromAgent.RunningTask running) {
-        Map<String, String> environment =
-                new LinkedHashMap<>(running.task().command().environment());
-        environment.remove(TOKEN_VARIABLE);
-        return new FromAgent.RunningTask(running.frameworkId(), with(running.task(), environment), running.latest());
-    }
-
-    private static TaskInfo with(TaskInfo task, Map<String, String> environment) {
-        return task.withCommand(task.command().withEnvironment(environment));
+        return tasksDoor.map(here -> here.forMasters(message)).orElse(message);
     }
 
     /** {@code master} has accepted a session. */

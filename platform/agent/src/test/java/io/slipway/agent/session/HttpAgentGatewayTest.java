@@ -52,7 +52,7 @@ class HttpAgentGatewayTest {
             address -> doors.computeIfAbsent(address, any -> new Door()),
             loop,
             new Ids(new Random(1)),
-            Optional.of(new HttpAgentGateway.TasksDoor(URI.create("http://here:5051"), false)));
+            Optional.of(new TasksDoor(URI.create("http://here:5051"), false)));
 
     /** A master's front door whose answers a test gives. */
     private static final class Door implements HttpTransport {
@@ -422,7 +422,7 @@ class HttpAgentGatewayTest {
                 address -> new Door(),
                 loop,
                 new Ids(new Random(1)),
-                Optional.of(new HttpAgentGateway.TasksDoor(URI.create("http://127.0.0.1:5052"), true)));
+                Optional.of(new TasksDoor(URI.create("http://127.0.0.1:5052"), true)));
 
         ToAgent.Run one = (ToAgent.Run) tls.forThisMachine(run(master.toString()), master);
         ToAgent.Run other = (ToAgent.Run) tls.forThisMachine(run(master.toString()), master);

@@ -108,6 +108,9 @@ public final class SlipwayContainer extends GenericContainer<SlipwayContainer> {
         List<String> command = new ArrayList<>(List.of("--port", String.valueOf(PORT), "--allow-host", getHost()));
         getNetworkAliases().forEach(alias -> command.addAll(List.of("--allow-host", alias)));
         command.addAll(options);
+        if (!options.contains("--auth")) {
+            command.add("--no-login");
+        }
         setCommand(command.toArray(String[]::new));
     }
 

@@ -118,7 +118,8 @@ public final class Auth implements AutoCloseable {
                 ids,
                 loop.clock(),
                 AuthConfig.LOGIN,
-                groups -> config.sights().teams().get().grantsOfGroups(groups));
+                groups -> config.sights().teams().get().grantsOfGroups(groups),
+                config.owner());
         this.callers = new Callers(sessions, config.joinToken(), directory::use, config.sights());
         this.events = context.events();
         this.audit = new Audit(auditLog.lines(), config.paths());

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * @param awaited why no master leads, while this master may not know all users and tokens; else empty
  * @param caughtUp whether users and teams are complete; not while this master reads its log
  * @param sights the teams, and what they see of each other
+ * @param owner the token of the user who has started {@code slipway up}; it acts as the first admin
  */
 public record AuthConfig(
         boolean on,
@@ -39,7 +40,8 @@ public record AuthConfig(
         PathTable paths,
         Supplier<Optional<String>> awaited,
         Supplier<CompletableFuture<Boolean>> caughtUp,
-        Sights sights) {
+        Sights sights,
+        Optional<BearerToken> owner) {
     /** How long a login is valid, as in DC/OS. */
     public static final Duration LOGIN = Duration.ofDays(5);
 
@@ -60,7 +62,8 @@ public record AuthConfig(
                 new PathTable(List.of()),
                 Optional::empty,
                 () -> CompletableFuture.completedFuture(true),
-                Sights.NO_TEAMS);
+                Sights.NO_TEAMS,
+                Optional.empty());
     }
 
     /** A copy with a first admin. */
@@ -77,13 +80,15 @@ public record AuthConfig(
                 paths,
                 awaited,
                 caughtUp,
-                sights);
+                sights,
+                owner);
     }
 
     /** A copy with another bcrypt cost. */
     public AuthConfig withPasswordCost(int cost) {
         return new AuthConfig(
-                on, secure, version, address, joinToken, first, authority, cost, paths, awaited, caughtUp, sights);
+                on, secure, version, address, joinToken, first, authority, cost, paths, awaited, caughtUp, sights,
+                owner);
     }
 
     /** A copy with the permissions that requests need. */
@@ -100,13 +105,26 @@ public record AuthConfig(
                 table,
                 awaited,
                 caughtUp,
-                sights);
+                sights,
+                owner);
     }
 
     /** A copy for TLS. */
     public AuthConfig withTls(Supplier<Optional<String>> pem) {
         return new AuthConfig(
-                on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited, caughtUp, sights);
+                on,
+                true,
+                version,
+                address,
+                joinToken,
+                first,
+                pem,
+                passwordCost,
+                paths,
+                awaited,
+                caughtUp,
+                sights,
+                owner);
     }
 
     /** A copy that can tell whether a master leads, and whether this one has read its log. */
@@ -123,7 +141,8 @@ public record AuthConfig(
                 paths,
                 leader,
                 complete,
-                sights);
+                sights,
+                owner);
     }
 
     /** A copy that knows the teams. */
@@ -140,6 +159,25 @@ public record AuthConfig(
                 paths,
                 awaited,
                 caughtUp,
-                other);
+                other,
+                owner);
+    }
+
+    /** A copy that accepts the token of an owner. */
+    public AuthConfig withOwner(Optional<BearerToken> token) {
+        return new AuthConfig(
+                on,
+                secure,
+                version,
+                address,
+                joinToken,
+                first,
+                authority,
+                passwordCost,
+                paths,
+                awaited,
+                caughtUp,
+                sights,
+                token);
     }
 }

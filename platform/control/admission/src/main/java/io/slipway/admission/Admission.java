@@ -153,7 +153,7 @@ public final class Admission {
     }
 
     /** The agents that joined with reusable tokens, by name. */
-    CompletableFuture<List<Machine>> machines() {
+    public CompletableFuture<List<Machine>> machines() {
         return shell.submit((book, now) -> Decision.reply(book.machines()));
     }
 
@@ -192,6 +192,15 @@ public final class Admission {
     /** Agents whose certificates were revoked, by name. */
     public CompletableFuture<List<RevokedAgent>> revokedAgents() {
         return shell.submit((book, now) -> Decision.reply(List.copyOf(book.revoked())));
+    }
+
+    /** The names of the revoked agents that have not joined again, without those of machines. */
+    public CompletableFuture<List<String>> lockedOut() {
+        return shell.submit((book, now) -> Decision.reply(book.revoked().stream()
+                .filter(agent ->
+                        !agent.vacant() && book.admittedKey(agent.name()).isEmpty())
+                .map(RevokedAgent::name)
+                .toList()));
     }
 
     /**

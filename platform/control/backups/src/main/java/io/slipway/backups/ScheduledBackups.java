@@ -77,10 +77,11 @@ public final class ScheduledBackups {
             String master,
             Supplier<CompletableFuture<byte[]>> state,
             Runnable onBackup,
-            Optional<Epochs> epochs) {
+            Optional<Epochs> epochs,
+            Optional<Revocations> revocations) {
         /** A cluster without epochs, whose backups are ordered by their times. */
         public Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> state, Runnable onBackup) {
-            this(name, master, state, onBackup, Optional.empty());
+            this(name, master, state, onBackup, Optional.empty(), Optional.empty());
         }
     }
 
@@ -343,8 +344,17 @@ public final class ScheduledBackups {
         }
     }
 
+    private void noteRevocations() {
+        BackupState state = core.state();
+        cluster.revocations()
+                .filter(_ -> leading)
+                .ifPresent(
+                        notes -> notes.check(state.settings(), !state.isPausedFor(cluster.name()), stores, blocking));
+    }
+
     private void startIfDue() {
         watchEpoch();
+        noteRevocations();
         if (!requested && cluster.epochs().filter(Epochs::isAdopting).isPresent()) {
             return; // a restore that is given up must not leave the newest backup
         }
@@ -423,6 +433,8 @@ public final class ScheduledBackups {
         public void leading(BackupsCore state) {
             leading = true;
             watchEpoch();
+            cluster.revocations().ifPresent(Revocations::forget);
+            noteRevocations();
         }
 
         @Override

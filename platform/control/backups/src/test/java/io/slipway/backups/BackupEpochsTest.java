@@ -66,7 +66,12 @@ class BackupEpochsTest {
                     context,
                     log,
                     new ScheduledBackups.Cluster(
-                            name, "m", () -> CompletableFuture.completedFuture(plain()), () -> {}, Optional.of(epochs)),
+                            name,
+                            "m",
+                            () -> CompletableFuture.completedFuture(plain()),
+                            () -> {},
+                            Optional.of(epochs),
+                            Optional.empty()),
                     location -> store,
                     Runnable::run);
             log.start();

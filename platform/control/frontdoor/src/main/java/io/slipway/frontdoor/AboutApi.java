@@ -51,6 +51,7 @@ public final class AboutApi implements HttpHandler {
             boolean auth,
             boolean tls,
             @JsonProperty("several_masters") boolean severalMasters,
+            @JsonProperty("task_tokens") boolean taskTokens,
             boolean packages) {}
 
     private final Router router = ROUTES.router(this);
@@ -58,6 +59,7 @@ public final class AboutApi implements HttpHandler {
     private final String name;
     private final boolean auth;
     private final boolean tls;
+    private final boolean taskTokens;
     private final BooleanSupplier severalMasters;
     private final Supplier<Optional<Instant>> certificateEnd;
 
@@ -66,6 +68,7 @@ public final class AboutApi implements HttpHandler {
      * @param name its name for people
      * @param auth whether users must log in
      * @param tls whether the front door uses TLS
+     * @param taskTokens whether each task gets a token for the API
      * @param severalMasters whether the log has more than one member now
      * @param certificateEnd when the present certificate of this master expires
      */
@@ -74,6 +77,7 @@ public final class AboutApi implements HttpHandler {
             String name,
             boolean auth,
             boolean tls,
+            boolean taskTokens,
             BooleanSupplier severalMasters,
             Supplier<Optional<Instant>> certificateEnd) {
         this.certificateEnd = certificateEnd;
@@ -81,6 +85,7 @@ public final class AboutApi implements HttpHandler {
         this.name = name;
         this.auth = auth;
         this.tls = tls;
+        this.taskTokens = taskTokens;
         this.severalMasters = severalMasters;
     }
 
@@ -97,7 +102,7 @@ public final class AboutApi implements HttpHandler {
                     Optional.of(cluster.get()).filter(id -> !id.isEmpty()),
                     name,
                     certificateEnd.get(),
-                    new Features(auth, tls, severalMasters.getAsBoolean(), true));
+                    new Features(auth, tls, severalMasters.getAsBoolean(), taskTokens, true));
             return CompletableFuture.completedFuture(HttpResponse.json(200, JsonCodec.PLAIN.bytes(about)));
         } catch (LogException e) {
             return CompletableFuture.completedFuture(HttpResponse.message(503, String.valueOf(e.getMessage())));

@@ -5,6 +5,7 @@ import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.CertificateRenewal;
 import io.slipway.agent.Agent;
 import io.slipway.agent.session.HttpAgentGateway;
+import io.slipway.agent.session.TasksDoor;
 import io.slipway.certificates.CertificateException;
 import io.slipway.dns.copy.SavedZone;
 import io.slipway.dns.source.MasterNames;
@@ -13,6 +14,7 @@ import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.FeedFollower;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Peer;
@@ -77,7 +79,7 @@ final class AgentPorts {
     private volatile Supplier<List<URI>> doors;
     private volatile Optional<CertificateRenewal> renewal = Optional.empty();
     private final String url;
-    private final HttpAgentGateway.TasksDoor taskPort;
+    private final TasksDoor taskPort;
 
     /** Opens the ports. Requests get 503 until {@link #open}. */
     AgentPorts(ProcessContext process, AgentSettings settings) {
@@ -101,9 +103,8 @@ final class AgentPorts {
                 .port();
         this.url = ProcessContext.url(trustedMasters.isPresent() ? "https" : "http", listen.hostname(), port);
         this.taskPort = trustedMasters.isPresent()
-                ? new HttpAgentGateway.TasksDoor(
-                        URI.create(ProcessContext.url(LOOPBACK, listenForTasks(forTasks))), true)
-                : new HttpAgentGateway.TasksDoor(URI.create(url), false);
+                ? new TasksDoor(URI.create(ProcessContext.url(LOOPBACK, listenForTasks(forTasks))), true)
+                : new TasksDoor(URI.create(url), false);
     }
 
     /** The agent's certificate. If there is none yet, a master issues it. */
@@ -201,8 +202,19 @@ final class AgentPorts {
         taskApi.complete(
                 taskPort.tokens()
                         ? new TaskTokenAuth(token -> agent.thenCompose(started -> started.taskWith(token)), proxy)
-                        : proxy);
+                        : request -> proxy.handle(asNodeForBundles(request)));
         return gateway;
+    }
+
+    /** Without TLS a task has no token, so the agent asks for the files of bundles with its own. */
+    private HttpRequest asNodeForBundles(HttpRequest request) {
+        boolean download = request.method().equals("GET")
+                && request.path().matches("/package/files/[0-9a-f]{64}")
+                && request.headers().first("Authorization").isEmpty();
+        return settings.joinToken()
+                .filter(_ -> download)
+                .map(token -> request.withHeaders(token.addTo(request.headers())))
+                .orElse(request);
     }
 
     /**

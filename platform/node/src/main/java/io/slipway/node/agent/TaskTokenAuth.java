@@ -56,7 +56,7 @@ record TaskTokenAuth(Function<String, CompletableFuture<Optional<TaskId>>> tasks
         return field(headers).toLowerCase(Locale.ROOT).startsWith("basic ");
     }
 
-    private static Optional<String> token(Headers headers) {
+    static Optional<String> token(Headers headers) {
         String field = field(headers);
         return SCHEMES.stream()
                 .filter(scheme -> field.toLowerCase(Locale.ROOT).startsWith(scheme))
@@ -65,7 +65,7 @@ record TaskTokenAuth(Function<String, CompletableFuture<Optional<TaskId>>> tasks
     }
 
     /** On behalf of the task; without one, the masters authenticate the client by {@code field} as usual. */
-    private static HttpRequest forwarded(Optional<TaskId> task, String field, HttpRequest request) {
+    static HttpRequest forwarded(Optional<TaskId> task, String field, HttpRequest request) {
         return request.withHeaders(Headers.gather(to -> {
             request.headers().forEach((name, value) -> {
                 if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT))) {

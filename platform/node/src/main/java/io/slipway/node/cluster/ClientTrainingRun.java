@@ -40,7 +40,8 @@ final class ClientTrainingRun {
                         "0",
                         "--resources",
                         "cpus:1;mem:512;disk:512",
-                        "--stop-tasks")
+                        "--stop-tasks",
+                        "--no-login")
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("up.out").toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

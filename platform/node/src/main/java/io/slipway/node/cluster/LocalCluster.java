@@ -1,10 +1,10 @@
 package io.slipway.node.cluster;
 
-import io.slipway.access.Auth;
-import io.slipway.access.AuthConfig;
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
 import io.slipway.agent.container.docker.SharedGateway;
+import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.session.TasksDoor;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.frontdoor.AgentRoutes;
@@ -17,6 +17,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.agent.TaskNetworks;
 import io.slipway.node.agent.LocalAgents;
+import io.slipway.node.agent.LocalTaskTokens;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
 import io.slipway.node.process.Distribution;
@@ -37,8 +38,11 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.settings.MasterKeys;
 import io.slipway.topology.names.NodeDns;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,8 +69,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalCluster implements Node {
     private static final Logger LOG = LoggerFactory.getLogger(LocalCluster.class);
-    private static final String ADMIN = "admin";
-    private static final int PASSWORD_BYTES = 10;
 
     /** A task usually has 3 s to stop; then it is killed. */
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
@@ -76,7 +78,7 @@ public final class LocalCluster implements Node {
     private final ProcessContext process;
     private final String url;
     private final List<AgentConfig> agents;
-    private final Optional<String> password;
+    private final LocalLogin login;
     private final Scheduler scheduler;
     private final List<String> cautions;
     private final Optional<InetSocketAddress> dns;
@@ -86,13 +88,13 @@ public final class LocalCluster implements Node {
             ProcessContext process,
             String url,
             List<AgentConfig> agents,
-            Optional<String> password,
+            LocalLogin login,
             Scheduler scheduler,
             List<String> cautions,
             Optional<InetSocketAddress> dns) {
         this.dns = dns;
         this.cautions = cautions;
-        this.password = password;
+        this.login = login;
         this.scheduler = scheduler;
         this.process = process;
         this.url = url;
@@ -111,34 +113,22 @@ public final class LocalCluster implements Node {
 
     private static LocalCluster start(ProcessContext process, UpSettings settings, Consumer<String> onFailure) {
         Home home = process.closers().add("home", Home.open(settings.home()));
+        closeToOtherUsers(home);
         FrontDoor door = new FrontDoor();
+        LocalTaskTokens tasks = new LocalTaskTokens(door);
+        LocalLogin login = new LocalLogin(settings, process);
         HttpServer server = process.listen(
                 door.port(settings.host(), settings.port(), Set.copyOf(settings.allowedHosts()), Optional.empty()),
                 OverloadLimits.DEFAULT,
                 settings.crossOrigin(),
-                door);
+                tasks);
         List<Integer> extraPorts = ProcessContext.alsoListen(server, settings.extraPorts());
         String url = ProcessContext.url(settings.host(), server.port());
-        ControlPlane controlPlane = ControlPlane.start(
-                process,
-                new ControlPlane.Config(
-                        MasterConfig.of("slipway", settings.host(), server.port(), Distribution.VERSION),
-                        URI.create(url),
-                        url,
-                        Optional.empty(),
-                        MembershipSettings.single(),
-                        Optional.empty(),
-                        Strategy.SPREAD,
-                        AuthConfig.of(settings.auth(), Distribution.VERSION, settings.host(), Optional.empty()),
-                        OverloadLimits.DEFAULT,
-                        settings.prometheusUrl(),
-                        MasterKeys.HISTORY_MEGABYTES,
-                        Optional.of(DnsSettings.ofUp(settings.host(), TrainingRun.ACTIVE)),
-                        TrainingRun.ACTIVE ? VipSettings.TRIAL : VipSettings.UP,
-                        new PagePorts(server, MasterKeys.FIRST_PAGE_PORT),
-                        Optional.empty()),
-                home,
-                onFailure);
+        ControlPlane controlPlane = ControlPlane.start(process, config(settings, server, login), home, onFailure);
+        login.prepare(
+                controlPlane.auth(),
+                Stream.concat(Stream.of(server.port()), extraPorts.stream()).toList());
+        TasksDoor forTasks = new TasksDoor(URI.create(url), controlPlane.auth().isOn());
         List<AgentConfig> configs = settings.agentConfigs(home, server.port());
         LocalAgents agents = LocalAgents.start(
                 process,
@@ -147,24 +137,57 @@ public final class LocalCluster implements Node {
                 CacheLimits.DEFAULT,
                 settings.javaSource(),
                 controlPlane.events(),
-                loop -> controlPlane.master().agentGateway(),
+                loop -> forTasks.around(controlPlane.master().agentGateway(), process.ids()),
                 URI.create(url),
                 settings.stopTasks(),
                 Optional.of(gateway(process, home, controlPlane, extraPorts, settings.stopTasks())),
                 TaskNetworks.NONE);
+        tasks.accept(agents.agents(), configs);
         controlPlane.open(door, routes(agents.agents(), controlPlane.dns()));
         Optional<InetSocketAddress> dns = controlPlane.dns().server().map(DnsServer::address);
         process.announce(home, url);
         LOG.info("ready at {}", url);
-        Optional<String> password = createFirstAdmin(process, controlPlane.auth());
         return new LocalCluster(
                 process,
                 url,
                 configs,
-                password,
+                login,
                 controlPlane.scheduler(),
-                settings.auth() ? isolation(controlPlane) : loginsLeftOff(controlPlane.auth()),
+                settings.logins() == UpSettings.Logins.USERS ? isolation(controlPlane) : List.of(),
                 dns);
+    }
+
+    private static ControlPlane.Config config(UpSettings settings, HttpServer server, LocalLogin login) {
+        String url = ProcessContext.url(settings.host(), server.port());
+        return new ControlPlane.Config(
+                MasterConfig.of("slipway", settings.host(), server.port(), Distribution.VERSION),
+                URI.create(url),
+                url,
+                Optional.empty(),
+                MembershipSettings.single(),
+                Optional.empty(),
+                Strategy.SPREAD,
+                login.config(),
+                OverloadLimits.DEFAULT,
+                settings.prometheusUrl(),
+                MasterKeys.HISTORY_MEGABYTES,
+                Optional.of(DnsSettings.ofUp(settings.host(), TrainingRun.ACTIVE)),
+                TrainingRun.ACTIVE ? VipSettings.TRIAL : VipSettings.UP,
+                new PagePorts(server, MasterKeys.FIRST_PAGE_PORT),
+                Optional.empty());
+    }
+
+    /** Under root, tasks run as other users and must reach their files. Their own folders are closed then. */
+    private static void closeToOtherUsers(Home home) {
+        for (String name : Sandboxes.canSwitchUsers() ? List.of("logs") : List.of("logs", "agents", "cache")) {
+            try {
+                Files.setPosixFilePermissions(
+                        Files.createDirectories(home.resolve(name)), PosixFilePermissions.fromString("rwx------"));
+            } catch (IOException e) {
+                throw new NodeException(
+                        "cannot close " + home.resolve(name) + " to other users: " + Home.describe(e), e);
+            }
+        }
     }
 
     private static SharedGateway gateway(
@@ -174,15 +197,6 @@ public final class LocalCluster implements Node {
         controlPlane.network().vips().alsoCount(() -> access.usage(gateway.counts()));
         process.closers().onClose("gateway", () -> gateway.close(stopTasks));
         return gateway;
-    }
-
-    /** Nothing stores the option, so it is easily forgotten, above all after a restore. */
-    private static List<String> loginsLeftOff(Auth auth) {
-        return auth.users().accounts().users().isEmpty()
-                ? List.of()
-                : List.of(
-                        "  WARNING   this home has users, but their logins are off: anybody can read all secrets.",
-                        "            Unless you want that, stop this command and repeat it with --auth");
     }
 
     /** What users with a login could expect, and do not get. */
@@ -206,23 +220,6 @@ public final class LocalCluster implements Node {
                         "  teams     isolated only by file permissions, because there are no mount namespaces here",
                         cookie)
                 : List.of(cookie);
-    }
-
-    /** Creates an admin if there are no users yet, and returns the generated password. */
-    private static Optional<String> createFirstAdmin(ProcessContext process, Auth auth) {
-        if (!auth.isOn()) {
-            return Optional.empty();
-        }
-        String password = process.ids().hex(PASSWORD_BYTES);
-        try {
-            boolean created = auth.createFirst(ADMIN, password).get(READY_LIMIT.toSeconds(), TimeUnit.SECONDS);
-            return created ? Optional.of(password) : Optional.empty();
-        } catch (ExecutionException | TimeoutException e) {
-            throw new NodeException("the first user could not be created: " + e, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new NodeException("interrupted while starting", e);
-        }
     }
 
     /** Waits until all agents are registered. They share the DNS server of the master. */
@@ -262,7 +259,7 @@ public final class LocalCluster implements Node {
         List<String> lines = new ArrayList<>();
         lines.add("Slipway " + Distribution.VERSION + " is ready: " + url);
         lines.add("");
-        lines.add("  web UI    " + url + "/ui/");
+        lines.add("  web UI    " + login.link(url + "/ui/"));
         lines.add("  apps      " + url + "/v2/apps       Marathon v2, also below /service/marathon");
         lines.add("  cluster   " + url + "/mesos/state   Mesos v1");
         lines.add("  packages  " + url + "/package       Cosmos");
@@ -274,13 +271,8 @@ public final class LocalCluster implements Node {
                     + (resources == null ? "" : MachineResources.describe(resources)));
         }
         lines.add("  home      " + settings.home() + " (log: logs/slipway.log)");
-        if (settings.auth()) {
-            lines.add("");
-            lines.addAll(howToLogIn());
-        } else {
-            lines.add("  warning   no login: every user of this machine and every container can control the cluster,");
-            lines.add("            and run programs as you. `slipway up --auth` requires one");
-        }
+        lines.add("");
+        lines.addAll(login.describe(url));
         lines.addAll(cautions);
         lines.add("");
         lines.add(String.format(
@@ -293,10 +285,9 @@ public final class LocalCluster implements Node {
         return lines;
     }
 
-    private List<String> howToLogIn() {
-        String known = password.map(text -> "  user      " + ADMIN + ", password " + text + " (shown this once)")
-                .orElse("  user      as before; the password was shown when this home was new");
-        return List.of(known, "  log in    slipway auth login --url " + url + ", or " + url + "/login in a browser");
+    /** The token of the user who has started the cluster; empty with other logins. */
+    Optional<String> ownerToken() {
+        return login.token();
     }
 
     /** Sends messages about remaining tasks to {@code receiver} instead of the log, when the cluster stops. */

@@ -1,6 +1,8 @@
 package io.slipway.node.cluster;
 
+import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.node.process.Logging;
 import io.slipway.node.settings.UpSettings;
@@ -56,13 +58,15 @@ public final class TrainingRun {
         UpSettings settings =
                 UpSettings.of(home, "127.0.0.1", 0, 1, Optional.of("cpus:1;mem:512;disk:512"), List.of(), true);
         try (LocalCluster cluster = LocalCluster.start(settings, Clock.system(), reason -> {})) {
-            use(cluster.url());
+            use(cluster);
         }
         return 0;
     }
 
-    private static void use(String url) {
-        NetworkTransport frontDoor = new NetworkTransport(URI.create(url));
+    private static void use(LocalCluster cluster) {
+        HttpTransport frontDoor = new AuthorizedTransport(
+                new NetworkTransport(URI.create(cluster.url())),
+                "token=" + cluster.ownerToken().orElseThrow());
         frontDoor.send(HttpRequest.json("POST", "/v2/apps", APP)).join();
         for (String path : List.of("/v2/apps/trial", "/v2/groups", "/v2/queue", "/mesos/state", "/mesos/slaves", "/")) {
             frontDoor.send(HttpRequest.get(path)).join();

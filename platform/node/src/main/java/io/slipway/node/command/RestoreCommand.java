@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  slipway restore slipway.backup --config /etc/slipway/master.conf",
             "  slipway restore slipway.backup --home /tmp/try     then run: slipway up --home /tmp/try",
-            "                                                     with the earlier options, such as --auth",
+            "                                                     with the earlier options, such as --agents",
             "",
             "Exit codes: 0 done, 1 failed (nothing was changed), 2 wrong options or configuration."
         })
@@ -179,7 +179,9 @@ final class RestoreCommand implements Callable<Integer> {
                     + ownership.user().map(user -> ", which belongs to " + user).orElse("") + ".");
             out.println(backup.time()
                             .map(time -> "The backup is from " + time + ". ")
-                            .orElse("") + "Later changes are undone: removed users and revoked tokens work again.");
+                            .orElse("")
+                    + "Later changes are undone. Access that was revoked since stays revoked,"
+                    + " if the cluster had a schedule of backups and can reach its location.");
             keys.note().ifPresent(out::println);
             if (backup.time().isPresent()) {
                 out.println("If the S3 key of the backups has changed since, set it before you recover volumes:"
@@ -190,8 +192,7 @@ final class RestoreCommand implements Callable<Integer> {
                         + " start it: chown -R USER: " + folder);
             }
             if (config.isEmpty()) {
-                out.println("A backup lacks the options of 'slipway up'. Repeat those of the lost cluster, above all"
-                        + " --auth: without it, nobody has to log in.");
+                out.println("A backup lacks the options of 'slipway up'. Repeat those of the lost cluster.");
             }
             if (members.isReplicated()) {
                 out.println("Once it has agents, it fences the earlier masters of the cluster '" + members.cluster()

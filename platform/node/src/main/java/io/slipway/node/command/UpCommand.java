@@ -34,9 +34,12 @@ import picocli.CommandLine.Spec;
             "  slipway up                                 on http://127.0.0.1:7070, state in ~/.slipway",
             "  slipway up --agents 3                      three agents, the last one is public",
             "  slipway up --home /tmp/try --port 8080     a second cluster on the same machine",
-            "  slipway up --auth                          require a login",
+            "  slipway up --auth                          users log in with names and passwords",
+            "  slipway up --no-login --home /tmp/test     a throw-away cluster that needs no token",
             "  slipway up --resources 'cpus:4;mem:8192'   set the agent's resources",
             "",
+            "The cluster needs a login. Your commands find its token by themselves, 'slipway open' logs a"
+                    + " browser in, and 'slipway auth token' prints the token for curl.",
             "Ctrl-C stops the cluster and leaves tasks running. The next 'slipway up' with the same home takes"
                     + " them over.",
             "Exit codes: 0 stopped, 1 could not start or failed, 2 wrong options."
@@ -63,8 +66,7 @@ final class UpCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "ADDRESS",
             defaultValue = "127.0.0.1",
-            description = "Address to listen on. Without --auth, anyone who can reach it controls the cluster."
-                    + " Default: ${DEFAULT-VALUE}, this machine only.")
+            description = "Address to listen on. Default: ${DEFAULT-VALUE}, this machine only.")
     private String host = "127.0.0.1";
 
     @Option(
@@ -120,8 +122,15 @@ final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--auth",
-            description = "Require a login. The first start creates the user admin and shows its password once.")
+            description = "Let everybody log in with a name and a password, also you. The first such start"
+                    + " shows the password of the user admin once.")
     private boolean auth;
+
+    @Option(
+            names = "--no-login",
+            description = "Need no login, so that every user of this machine can run programs as you."
+                    + " A home that has users refuses this.")
+    private boolean noLogin;
 
     @Option(names = "--stop-tasks", description = "Stop the tasks, too, when the cluster stops.")
     private boolean stopTasks;
@@ -134,7 +143,7 @@ final class UpCommand implements Callable<Integer> {
         try {
             UpSettings settings = UpSettings.of(
                             home(err), host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
-                    .withAuth(auth)
+                    .withLogins(logins())
                     .withExtraPorts(extraPorts)
                     .withJavaSource(javaSource)
                     .withPrometheus(Optional.ofNullable(prometheusUrl))
@@ -150,6 +159,16 @@ final class UpCommand implements Callable<Integer> {
             err.println("slipway up: " + e.getMessage());
             return 1;
         }
+    }
+
+    private UpSettings.Logins logins() {
+        if (auth && noLogin) {
+            throw new ConfigException(List.of("--auth and --no-login contradict each other; give one of them"));
+        }
+        if (noLogin) {
+            return UpSettings.Logins.NONE;
+        }
+        return auth ? UpSettings.Logins.USERS : UpSettings.Logins.OWNER;
     }
 
     private Path home(PrintWriter err) {

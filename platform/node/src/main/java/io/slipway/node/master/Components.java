@@ -267,7 +267,8 @@ public final class Components {
                                 base.config().master().hostname(),
                                 base.raft()::decryptedBackup,
                                 base.leadership()::recordBackup,
-                                Optional.of(context.shared().epochs())));
+                                Optional.of(context.shared().epochs()),
+                                Optional.of(context.shared().revocations())));
     }
 
     private static HttpHandler format(Wiring.Context context) {
@@ -467,6 +468,8 @@ public final class Components {
                 base.config().master().clusterName(),
                 shared.auth().isOn(),
                 tls.isPresent(),
+                tls.isPresent()
+                        || (shared.auth().isOn() && base.config().agentProof().isEmpty()),
                 () -> base.raft().members().size() > 1,
                 () -> tls.map(ControlPlane.Tls::log).flatMap(LogTls::certificateEnd));
     }

@@ -1,5 +1,6 @@
 package io.slipway.node.master;
 
+import io.slipway.access.users.Directory;
 import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.JoinApi;
 import io.slipway.admission.MasterCertificate;
@@ -17,6 +18,7 @@ import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
 import io.slipway.node.process.Node;
+import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.ListenSettings;
@@ -104,6 +106,7 @@ public final class MasterNode implements Node {
                         settings.values().get(MasterKeys.LOG_KEY_FILE)),
                 home,
                 reason -> onFailure.accept(Daemon.Failure.broken(reason)));
+        refuseToOpenUsers(settings, controlPlane.auth().users());
         controlPlane.open(
                 door,
                 new RemoteAgents(
@@ -114,6 +117,22 @@ public final class MasterNode implements Node {
         process.announce(home, url);
         logReady(controlPlane, settings.membership().self(), url);
         return new MasterNode(process, url);
+    }
+
+    /** A backup of a cluster with logins may be restored with settings that have none. A follower may not know yet. */
+    private static void refuseToOpenUsers(MasterSettings settings, Directory directory) {
+        if (!settings.auth().on()
+                && settings.values().get(MasterKeys.AUTH).isEmpty()
+                && !directory
+                        .current()
+                        .exceptionally(_ -> directory.accounts())
+                        .join()
+                        .users()
+                        .isEmpty()) {
+            throw new NodeException("the log in " + settings.home() + " has users, but these settings have no logins,"
+                    + " so anybody could read its secrets. Set tls-folder or auth = true."
+                    + " To open it, set auth = false.");
+        }
     }
 
     /** A fenced master opens neither its log nor any component. It only tells clients where the cluster is now. */

@@ -2,6 +2,7 @@ package io.slipway.node.master;
 
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpResponse;
 import io.slipway.http.RetryResponses;
 import io.slipway.master.view.MasterView;
 import io.slipway.membership.ClusterIdentity;
@@ -38,6 +39,9 @@ final class Restoration {
     /** Names and virtual IPs follow the adopted tasks within this time. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
+    /** How long requests wait until the access that was revoked since the backup is revoked again. */
+    private static final Duration LOCATION_LIMIT = Duration.ofSeconds(30);
+
     private static final List<String> NETWORK = List.of("/net/v1/endpoints", "/net/v1/vips", "/mesos_dns/");
 
     private final Foundation base;
@@ -45,6 +49,7 @@ final class Restoration {
     private final PendingRestore pending;
     private final VolumeRecovery volumes;
     private final EventLoop loop;
+    private final CompletableFuture<List<String>> revoked;
     private int arrived;
     private long lastArrivalNanos;
     private volatile boolean over;
@@ -56,6 +61,11 @@ final class Restoration {
         this.shared = shared;
         this.pending = pending;
         this.loop = base.shared().loop();
+        this.revoked = shared.revocations().repeated().copy();
+        EventLoop.Timer _ = loop.schedule(
+                LOCATION_LIMIT,
+                () -> revoked.complete(List.of(
+                        "Access that was revoked since the backup works again until the backup location answers.")));
         shared.scheduler().hold();
         shared.jobs().hold(pending.at(), pending.runMissedJobs());
         checkLater();
@@ -67,7 +77,7 @@ final class Restoration {
                                 || NETWORK.stream().anyMatch(request.path()::startsWith))
                 ? CompletableFuture.completedFuture(RetryResponses.retryLater(
                         "the cluster was restored from a backup, and waits for its agents; try again."))
-                : door.handle(request);
+                : revoked.<HttpResponse>thenCompose(_ -> door.handle(request).thenApply(response -> response));
     }
 
     private void checkLater() {
@@ -160,7 +170,11 @@ final class Restoration {
                         shared.jobs().adopt(survivors),
                         (apps, jobs) -> Stream.of(apps, jobs, agents)
                                 .flatMap(List::stream)
-                                .toList());
+                                .toList())
+                .thenCombine(
+                        revoked,
+                        (tasks, access) ->
+                                Stream.concat(tasks.stream(), access.stream()).toList());
     }
 
     private void finish(List<String> report) {

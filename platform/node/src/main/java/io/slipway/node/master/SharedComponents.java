@@ -13,6 +13,7 @@ import io.slipway.access.teams.TeamsView;
 import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
 import io.slipway.alerts.Alerts;
+import io.slipway.backups.Revocations;
 import io.slipway.endpoints.UsageFeed;
 import io.slipway.folders.Folders;
 import io.slipway.http.HttpHandler;
@@ -60,6 +61,7 @@ import java.util.Optional;
  */
 record SharedComponents(
         Epochs epochs,
+        Revocations revocations,
         Admission admission,
         Secrets secrets,
         RegistryLogins logins,
@@ -106,6 +108,10 @@ record SharedComponents(
         logins.signWith(auth::identityToken);
         return new SharedComponents(
                 epochs,
+                new Revocations(
+                        new MasterRights(
+                                auth.users(), teams, admission, base.process().clock()),
+                        epochs),
                 admission,
                 secrets,
                 logins,

@@ -30,7 +30,7 @@ import java.util.Optional;
  * @param resources what each agent offers; what is missing is a share of the machine
  * @param allowedHosts further names that the {@code Host} of a request may have
  * @param stopTasks whether tasks are stopped with the cluster; default no
- * @param auth whether users must log in; default no
+ * @param logins who may use the cluster
  * @param crossOrigin the other sites whose pages may use the APIs
  * @param prometheusUrl the cluster's Prometheus, if it has one
  * @param javaSource where missing versions of Java come from; empty if they are not fetched
@@ -44,13 +44,23 @@ public record UpSettings(
         Optional<OfferedResources> resources,
         List<String> allowedHosts,
         boolean stopTasks,
-        boolean auth,
+        Logins logins,
         CrossOrigin crossOrigin,
         Optional<String> prometheusUrl,
         Optional<JavaSource> javaSource,
         List<Integer> extraPorts) {
     /** The limit up to which agents get disjoint port ranges below 31000. */
     static final int AGENTS_MAX = 20;
+
+    /** Who may use the cluster. */
+    public enum Logins {
+        /** The user who has started it, without a password, and the users that the home has. */
+        OWNER,
+        /** The users that the home has. */
+        USERS,
+        /** Everybody who reaches it. */
+        NONE
+    }
 
     /** Copies the list. */
     public UpSettings {
@@ -89,15 +99,15 @@ public record UpSettings(
                 parsed,
                 allowedHosts,
                 stopTasks,
-                false,
+                Logins.OWNER,
                 CrossOrigin.NONE,
                 Optional.empty(),
                 Optional.empty(),
                 List.of());
     }
 
-    /** The same with a login, or without one. */
-    public UpSettings withAuth(boolean on) {
+    /** The same with other logins. */
+    public UpSettings withLogins(Logins others) {
         return new UpSettings(
                 home,
                 host,
@@ -106,7 +116,7 @@ public record UpSettings(
                 resources,
                 allowedHosts,
                 stopTasks,
-                on,
+                others,
                 crossOrigin,
                 prometheusUrl,
                 javaSource,
@@ -128,8 +138,8 @@ public record UpSettings(
                     resources,
                     allowedHosts,
                     stopTasks,
-                    auth,
-                    CrossOrigin.of(origins, auth),
+                    logins,
+                    CrossOrigin.of(origins, logins != Logins.NONE),
                     prometheusUrl,
                     javaSource,
                     extraPorts);
@@ -153,7 +163,7 @@ public record UpSettings(
                     resources,
                     allowedHosts,
                     stopTasks,
-                    auth,
+                    logins,
                     crossOrigin,
                     url.map(CommonKeys::url),
                     javaSource,
@@ -179,7 +189,7 @@ public record UpSettings(
                     resources,
                     allowedHosts,
                     stopTasks,
-                    auth,
+                    logins,
                     crossOrigin,
                     prometheusUrl,
                     JavaSource.parse(source),
@@ -206,7 +216,7 @@ public record UpSettings(
                 resources,
                 allowedHosts,
                 stopTasks,
-                auth,
+                logins,
                 crossOrigin,
                 prometheusUrl,
                 javaSource,
@@ -243,7 +253,7 @@ public record UpSettings(
                 AgentConfig.DEFAULT_SANDBOX_MAX_AGE,
                 AgentConfig.DEFAULT_SANDBOX_MAX_NUMBER,
                 AgentConfig.Docker.DEFAULT,
-                auth,
+                logins != Logins.NONE,
                 Lender.Settings.DEFAULT,
                 ForwardSettings.NONE);
     }

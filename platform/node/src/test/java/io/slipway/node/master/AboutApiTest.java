@@ -19,7 +19,8 @@ class AboutApiTest {
 
     private String cluster = "c-1";
     private boolean several = true;
-    private final AboutApi api = new AboutApi(() -> cluster, "staging", true, false, () -> several, Optional::empty);
+    private final AboutApi api =
+            new AboutApi(() -> cluster, "staging", true, false, false, () -> several, Optional::empty);
 
     private static HttpResponse.Full ask(AboutApi api, HttpRequest request) {
         return (HttpResponse.Full) api.handle(request).toCompletableFuture().join();
@@ -28,9 +29,10 @@ class AboutApiTest {
     @Test
     void returnsVersionClusterAndFeatures() {
         assertThat(ask(api, ASKED).text())
-                .isEqualTo("{\"version\":\"" + Distribution.VERSION
-                        + "\",\"cluster_id\":\"c-1\",\"cluster_name\":\"staging\",\"features\":"
-                        + "{\"auth\":true,\"tls\":false,\"several_masters\":true,\"packages\":true}}");
+                .isEqualTo(
+                        "{\"version\":\"" + Distribution.VERSION
+                                + "\",\"cluster_id\":\"c-1\",\"cluster_name\":\"staging\",\"features\":"
+                                + "{\"auth\":true,\"tls\":false,\"several_masters\":true,\"task_tokens\":false,\"packages\":true}}");
     }
 
     @Test
@@ -45,6 +47,7 @@ class AboutApiTest {
         AboutApi secure = new AboutApi(
                 () -> cluster,
                 "staging",
+                true,
                 true,
                 true,
                 () -> several,
@@ -64,6 +67,7 @@ class AboutApiTest {
                 () -> cluster,
                 "staging",
                 true,
+                false,
                 false,
                 () -> {
                     throw new LogException("the log is closed", null);

@@ -37,6 +37,9 @@ public final class UpProcess implements AutoCloseable {
         ProcessBuilder up =
                 new ProcessBuilder(LAUNCHER, "up", "--port", "0", "--home", home.toString(), "--stop-tasks");
         up.command().addAll(List.of(options));
+        if (!up.command().contains("--auth")) {
+            up.command().add("--no-login"); // as the peers run
+        }
         return start(home, up);
     }
 

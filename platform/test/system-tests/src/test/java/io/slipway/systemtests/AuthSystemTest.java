@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.loop.Blocking;
-import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -97,18 +96,6 @@ class AuthSystemTest {
                     .contains("\"concerns\":\"/team/a\"", "\"who\":\"dev\"")
                     .doesNotContain(password, DEV_PASSWORD, text, "$2a$");
             PermissionTable.check(slipway);
-        }
-    }
-
-    @Test
-    void aStartThatLeavesOutTheLoginsOfAHomeSaysSo() {
-        Path home = folder.resolve("home");
-        try (Slipway first = Slipway.up(home, "--auth")) {
-            first.logIn("admin", passwordIn(first));
-            assertThat(first.output()).doesNotContain("logins are off");
-        }
-        try (Slipway second = Slipway.up(home)) {
-            Await.until("the warning", () -> second.output().contains("this home has users, but their logins are off"));
         }
     }
 

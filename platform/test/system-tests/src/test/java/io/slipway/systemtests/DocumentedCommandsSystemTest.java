@@ -56,7 +56,7 @@ class DocumentedCommandsSystemTest {
     static void cleanUp() throws Exception {
         endUp();
         if (Files.exists(home())) {
-            try (Slipway rest = Slipway.up(home())) {
+            try (Slipway rest = Slipway.asOwner(home())) {
                 assertThat(rest.url())
                         .as("closing it removes what a failed block has left")
                         .isNotEmpty();
@@ -126,6 +126,7 @@ class DocumentedCommandsSystemTest {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PATH", Slipway.LAUNCHER.getParent() + ":" + System.getenv("PATH"));
         builder.environment().put("SLIPWAY_HOME", home().toString());
+        builder.environment().put("SLIPWAY_CONFIG", folder.resolve("config").toString());
         builder.environment().put("SLIPWAY_PORT", Integer.toString(port));
         builder.environment().put("SLIPWAY_URL", url);
         return builder.start();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +70,7 @@ class GuidesSystemTest {
     @LongTest(guards = {"cli", "deploy", "definitions"})
     @Needs({Need.RESTIC, Need.HISTORY})
     void thoseOfTheLastRelease() throws IOException {
-        follow(REPLAYED, PreviousRelease.LAST::read);
+        follow(REPLAYED, PreviousRelease.LAST::read, Slipway::up); // their curl commands have no token
     }
 
     @ParameterizedTest
@@ -98,15 +99,15 @@ class GuidesSystemTest {
     }
 
     private void follow(List<String> pages) throws IOException {
-        follow(pages, page -> Files.readString(Checkout.path(page)));
+        follow(pages, page -> Files.readString(Checkout.path(page)), Slipway::asOwner);
     }
 
-    private void follow(List<String> pages, Pages source) throws IOException {
+    private void follow(List<String> pages, Pages source, BiFunction<Path, String[], Slipway> up) throws IOException {
         assertThat(folder.toFile().setExecutable(true, false))
                 .as("PostgreSQL's user can reach its sandbox")
                 .isTrue();
-        try (Slipway cluster =
-                Slipway.up(folder.resolve("home"), "--agents", "3", "--resources", "cpus:4;mem:8192;disk:20000")) {
+        try (Slipway cluster = up.apply(
+                folder.resolve("home"), new String[] {"--agents", "3", "--resources", "cpus:4;mem:8192;disk:20000"})) {
             cluster.awaitAgents();
             for (String page : pages) {
                 TypedCommands shell = cluster.shell(Files.createTempDirectory(folder, "page"));

@@ -33,6 +33,7 @@ final class Laptop implements AutoCloseable {
     private final Path output;
     private final int user;
     private Process up;
+    private String token = "";
 
     Laptop(Path folder, int user) {
         this(folder, user, UnaryOperator.identity());
@@ -108,6 +109,7 @@ final class Laptop implements AutoCloseable {
                 .putAll(Map.of("JAVA_HOME", "/run/jdk", "HOME", home.toString(), "DOCKER_HOST", dockerHost));
         up = builder.start();
         await("is ready", () -> Commands.run("cat", output.toString()));
+        token = shell("slipway auth token").orFail().strip();
     }
 
     /** As Ctrl-C does. */
@@ -124,6 +126,8 @@ final class Laptop implements AutoCloseable {
                         "--noproxy",
                         "*",
                         "--fail-with-body",
+                        "-H",
+                        "Authorization: Bearer " + token,
                         "-X",
                         method,
                         "-H",

@@ -77,6 +77,8 @@ class PekkoSystemTest {
                         Map.of(
                                 "SLIPWAY_URL",
                                 slipway.url(),
+                                "SLIPWAY_TOKEN",
+                                "unused",
                                 "PATH",
                                 Slipway.LAUNCHER.getParent() + ":" + System.getenv("PATH")))
                 .orFail();

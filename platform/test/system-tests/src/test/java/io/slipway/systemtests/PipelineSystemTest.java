@@ -54,9 +54,11 @@ class PipelineSystemTest {
         slipway = Slipway.at("http://127.0.0.1:" + Ports.free());
         environment = Map.of(
                 "SLIPWAY_URL", slipway.url(),
+                "SLIPWAY_CONFIG", folder.resolve("config").toString(),
                 "SLIPWAY_HOME", folder.resolve("home").toString(),
                 "SLIPWAY_RESOURCES", "cpus:4;mem:10240;disk:30000;" + Ports.forTasks());
         first = succeeds("demo");
+        slipway.useTokenOf(environment);
     }
 
     @AfterAll

@@ -124,6 +124,7 @@ class PodmanSystemTest {
             ProcessBuilder up = new ProcessBuilder(host.inside(List.of(
                     Slipway.LAUNCHER.toString(),
                     "up",
+                    "--no-login",
                     "--home",
                     folder.resolve("home").toString())));
             up.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy"));

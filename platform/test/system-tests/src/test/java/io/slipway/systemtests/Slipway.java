@@ -51,14 +51,34 @@ final class Slipway implements AutoCloseable {
         this.options = List.copyOf(options);
     }
 
-    /** Starts a cluster on {@code home} and waits until it says that it is ready. */
+    /** Starts a cluster on {@code home}, without a login unless the options have {@code --auth}, and waits for it. */
     static Slipway up(Path home, String... options) {
         return up(Map.of(), home, options);
     }
 
     /** The same with more environment variables. */
     static Slipway up(Map<String, String> variables, Path home, String... options) {
-        Slipway slipway = new Slipway(home, withOwnPorts(List.of(options)));
+        List<String> all = new ArrayList<>(List.of(options));
+        if (!all.contains("--auth")) {
+            all.add("--no-login");
+        }
+        return start(variables, home, all);
+    }
+
+    /** Starts a cluster with the default login. Requests and commands are those of the user who has started it. */
+    static Slipway asOwner(Path home, String... options) {
+        return start(Map.of("SLIPWAY_CONFIG", home.resolveSibling("config").toString()), home, List.of(options));
+    }
+
+    /** From now on, requests have the token that {@code slipway auth token} prints with these variables. */
+    void useTokenOf(Map<String, String> environment) {
+        Outcome printed = run(environment, MINUTE, "auth", "token", "--url", url);
+        assertThat(printed.exitCode()).as(printed.err()).isZero();
+        token = printed.out().strip();
+    }
+
+    private static Slipway start(Map<String, String> variables, Path home, List<String> options) {
+        Slipway slipway = new Slipway(home, withOwnPorts(options));
         slipway.variables = variables;
         slipway.start();
         return slipway;
@@ -170,6 +190,10 @@ final class Slipway implements AutoCloseable {
                 .lines()
                 .filter(line -> line.startsWith("  agent  "))
                 .count();
+        if (!options.contains("--auth") && !options.contains("--no-login")) {
+            login = variables;
+            useTokenOf(login);
+        }
         if (!options.contains("--auth") || !login.isEmpty()) {
             awaitAgents();
         }

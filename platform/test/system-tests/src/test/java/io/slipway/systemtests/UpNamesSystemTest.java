@@ -59,7 +59,7 @@ class UpNamesSystemTest {
             }
             reaches("/shop/client", "db:5432", "a process");
             reaches("/bank/client", "n-0.shopdb.autoip.dcos.thisdcos.directory:9092", "a process");
-            reaches("/shop/client", "leader.mesos:7070/v2/apps", "/shop/db");
+            reaches("/shop/client", "leader.mesos:7070/ping", "pong");
             reaches("/shop/web", "client", PAGE); // which declares no port
             reaches("/shop/local", "web", PAGE);
             reaches("/shop/local", "web.shop.marathon.mesos:30700", PAGE);

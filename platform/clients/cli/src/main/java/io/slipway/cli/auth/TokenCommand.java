@@ -15,10 +15,33 @@ import picocli.CommandLine.Parameters;
 /** API tokens. */
 @Command(
         name = "token",
-        description = "Manages API tokens: long-lived tokens for programs, with a name and an expiry date.",
-        mixinStandardHelpOptions = true,
+        description = {
+            "Prints your token, or manages API tokens: long-lived tokens for programs, with a name and an expiry date.",
+            "Without a subcommand, it prints the token that commands send: that of your login, or of your 'slipway up'."
+        },
+        footer = {
+            "%nExamples:",
+            "  curl -H \"Authorization: Bearer $(slipway auth token)\" http://127.0.0.1:7070/v2/apps"
+        },
         subcommands = {TokenCommand.Create.class, TokenCommand.ListAll.class, TokenCommand.Revoke.class})
-final class TokenCommand {
+final class TokenCommand extends ApiCommand {
+    TokenCommand(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        String token = context()
+                .token(url())
+                .orElseThrow(() -> new CommandException("you have no token for " + url()
+                        + ". Log in with 'slipway auth login', or start a cluster there with 'slipway up'."));
+        if (json()) {
+            terminal().json(Json.object().with("token", token));
+        } else {
+            terminal().line(token);
+        }
+    }
+
     /** Creates a token. */
     @Command(
             name = "create",

@@ -184,7 +184,8 @@ final class UserCommand {
 
         @Override
         protected void run() {
-            boolean own = client().accounts().whoami().get("uid").text("").equals(uid());
+            boolean own = context().ownerToken(url()).isEmpty()
+                    && client().accounts().whoami().get("uid").text("").equals(uid());
             if (own) {
                 String old = passwordFromInput ? context().line() : context().secret("Old password");
                 client().accounts().changeOwnPassword(old, newPassword(this, passwordFromInput, uid()));

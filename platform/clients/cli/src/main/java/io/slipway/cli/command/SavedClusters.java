@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * The clusters that the user has saved. They are in the folder {@code $SLIPWAY_CONFIG}, else {@code ~/.config/slipway}:
  * {@code clusters/} has a folder for each with the files {@code url}, {@code masters}, {@code ca.pem} and {@code
- * token}, and the file {@code current} names the selected one. All files have mode 0600. Not thread-safe.
+ * token}, and the file {@code current} names the selected one. {@code up/} has the token of each {@code slipway up}
+ * that the user runs. All files have mode 0600. Not thread-safe.
  */
 public final class SavedClusters {
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
@@ -152,6 +153,36 @@ public final class SavedClusters {
     /** Deletes the token of a cluster. */
     public void removeToken(String name) {
         delete(folderOf(name).resolve("token"));
+    }
+
+    /** Saves the token of the {@code slipway up} at this address, and returns its file. */
+    public Path putOwnerToken(URI address, String token) {
+        Path file = ownerFile(root(), address);
+        write(file, token);
+        return file;
+    }
+
+    /** The token of the {@code slipway up} at this address, unless the user has logged in there since its start. */
+    public Optional<String> ownerToken(URI address) {
+        Optional<Path> login =
+                at(address.toString()).map(known -> folderOf(known.name).resolve("token"));
+        return folder.map(root -> ownerFile(root, address))
+                .filter(file -> login.isEmpty()
+                        || file.toFile().lastModified() > login.get().toFile().lastModified())
+                .flatMap(SavedClusters::read);
+    }
+
+    /** A private page that leads to an address with a token. Other users could read that in a browser's arguments. */
+    public URI redirect(String address) {
+        Path file = root().resolve("up").resolve("open.html");
+        write(file, "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=" + address + "\">");
+        return file.toUri();
+    }
+
+    /** The host is part of the name, because another user can listen at the same port of another address. */
+    private static Path ownerFile(Path root, URI address) {
+        boolean loopback = List.of("localhost", "0.0.0.0").contains(address.getHost());
+        return root.resolve("up").resolve((loopback ? "127.0.0.1" : address.getHost()) + "-" + address.getPort());
     }
 
     /** Selects a cluster. */

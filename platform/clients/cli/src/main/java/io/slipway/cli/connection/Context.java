@@ -193,10 +193,37 @@ public record Context(
                         () -> clusters().learnt(cluster),
                         named -> clusters().learn(cluster.name(), named)))
                 .orElse(direct);
-        String configured = environment.getOrDefault(TOKEN_VARIABLE, "");
-        Optional<String> token =
-                configured.isEmpty() ? known.flatMap(SavedClusters.Cluster::token) : Optional.of(configured.strip());
-        return token.<HttpTransport>map(text -> new TokenTransport(plain, text)).orElse(plain);
+        return new TokenTransport(plain, () -> token(uri, known));
+    }
+
+    /** The token that commands send to a cluster. */
+    public Optional<String> token(String urls) {
+        return token(ApiCommand.uri(urls), clusters().at(urls));
+    }
+
+    private Optional<String> token(URI master, Optional<SavedClusters.Cluster> known) {
+        return givenToken()
+                .or(() -> clusters().ownerToken(master))
+                .or(() -> known.flatMap(SavedClusters.Cluster::token));
+    }
+
+    private Optional<String> givenToken() {
+        return Optional.ofNullable(environment.get(TOKEN_VARIABLE))
+                .filter(text -> !text.isEmpty())
+                .map(String::strip);
+    }
+
+    /** The token that commands send to a cluster, if it is that of the user who has started it. */
+    public Optional<String> ownerToken(String urls) {
+        return token(urls).filter(token -> token.startsWith(LoginLink.OWNER_PREFIX));
+    }
+
+    /** The address of a page for a browser. For the user's own {@code slipway up}, it logs the browser in. */
+    public String link(String page) {
+        URI address = ApiCommand.uri(page);
+        return ownerToken(address.getScheme() + "://" + address.getRawAuthority())
+                .map(token -> LoginLink.to(address, token))
+                .orElse(page);
     }
 
     /** Results go to standard output, and all other events to standard error. */

@@ -3,10 +3,16 @@ package io.slipway.cli.connection;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** Adds a token to every request that has none. Thread-safe if the wrapped transport is. */
-record TokenTransport(HttpTransport transport, String token) implements HttpTransport {
+/**
+ * Adds a token to every request that has none. Thread-safe if the wrapped transport is.
+ *
+ * @param token is asked each time, because each start of {@code slipway up} has a new one
+ */
+record TokenTransport(HttpTransport transport, Supplier<Optional<String>> token) implements HttpTransport {
     @Override
     public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
         return transport.send(withToken(request));
@@ -20,7 +26,9 @@ record TokenTransport(HttpTransport transport, String token) implements HttpTran
     private HttpRequest withToken(HttpRequest request) {
         return request.headers().first("Authorization").isPresent()
                 ? request
-                : request.withHeaders(request.headers().with("Authorization", "token=" + token));
+                : token.get()
+                        .map(text -> request.withHeaders(request.headers().with("Authorization", "token=" + text)))
+                        .orElse(request);
     }
 
     @Override

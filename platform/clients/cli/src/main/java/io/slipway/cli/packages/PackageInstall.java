@@ -222,7 +222,7 @@ final class PackageInstall extends ApiCommand {
     }
 
     private boolean givesNoTokens() {
-        return client().hasFeature("auth") && !client().hasFeature("tls");
+        return client().hasFeature("auth") && !client().hasFeature("tls") && !client().hasFeature("task_tokens");
     }
 
     /** A question that is only asked for a warning must not fail the command. */

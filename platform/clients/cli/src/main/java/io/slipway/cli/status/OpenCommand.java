@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
         description = "Opens the web UI in a browser: the dashboard, or the page of an app, a pod or a group.",
         footer = {
             "%nThe browser is $BROWSER, else that of the desktop. Without one, the address is only printed.",
+            "For a cluster that you started with 'slipway up', the address logs the browser in.",
             "%nExamples:",
             "  slipway open",
             "  slipway open /shop/cart",
@@ -36,14 +37,19 @@ public final class OpenCommand extends ApiCommand {
 
     @Override
     protected void run() {
-        String address = address();
+        String page = address();
+        String address = context().link(page);
         if (json()) {
             terminal().json(Json.object().with("url", address));
             return;
         }
         terminal().line(address);
         if (!print) {
-            WebBrowser.of(context().environment()).ifPresent(browser -> browser.open(address));
+            WebBrowser.of(context().environment())
+                    .ifPresent(browser -> browser.open(
+                            address.equals(page)
+                                    ? page
+                                    : context().clusters().redirect(address).toString()));
         }
     }
 

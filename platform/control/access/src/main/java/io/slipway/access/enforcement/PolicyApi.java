@@ -87,7 +87,7 @@ public final class PolicyApi {
             return request -> CompletableFuture.completedFuture(HttpResponse.message(
                     409,
                     "this cluster has no logins, so it has no policies;"
-                            + " start it with 'slipway up --auth', or set auth = true"));
+                            + " start 'slipway up' without --no-login, or set auth = true"));
         }
         return withFailures(ROUTES.router(enforcement));
     }

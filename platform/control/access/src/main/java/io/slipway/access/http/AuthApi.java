@@ -138,7 +138,7 @@ public final class AuthApi {
                         404,
                         AuthError.Code.ERR_AUTH_OFF,
                         "this cluster has no login: everyone who can reach it has full access. Set auth = true in"
-                                + " master.conf, or start with 'slipway up --auth'")
+                                + " master.conf, or start 'slipway up' without --no-login")
                 .answer());
         Router router = open(cluster).mount("/acs", off).mount("/system/v1/audit", off);
         router.on(

@@ -49,7 +49,7 @@ public final class Callers {
 
     /** The form for a browser that is not logged in. */
     LoginPage loginPage() {
-        return new LoginPage(sessions.hasProvider());
+        return new LoginPage(sessions);
     }
 
     Caller of(HttpRequest request) {
@@ -66,7 +66,8 @@ public final class Callers {
         }
         return request.peer()
                 .map(peer -> byPeer(request, peer))
-                .orElseGet(() -> new Caller.Unknown("the request has no Authorization field"));
+                .orElseGet(() -> new Caller.Unknown("the request has no Authorization field"
+                        + (sessions.hasOwner() ? ", and only the user who started 'slipway up' has its token" : "")));
     }
 
     /**

@@ -252,8 +252,9 @@ public final class Gate implements HttpHandler {
     static HttpResponse.Full unauthorized(String why) {
         HttpResponse.Full answer = HttpResponse.message(
                 401,
-                "login needed: " + why + ". Log in with 'slipway auth login', or POST {\"uid\":...,\"password\":...} to"
-                        + " /acs/api/v1/auth/login and send 'Authorization: token=<the token>'");
+                "login needed: " + why + ". Send 'Authorization: Bearer TOKEN', where 'slipway auth token' prints the"
+                        + " token. Log in with 'slipway auth login', or POST {\"uid\":...,\"password\":...} to"
+                        + " /acs/api/v1/auth/login");
         return new HttpResponse.Full(401, answer.headers().with("WWW-Authenticate", "acsjwt"), answer.body());
     }
 

@@ -12,6 +12,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Tree;
@@ -43,14 +44,11 @@ final class LoginApi {
                     .by((api, request, path) -> done(Bodies.json(200, api.providers()))),
             Route.of("getLoginPage", "GET", "/login", Need.OPEN, "Shows the form to log in with a browser.")
                     .follower(Follower.HERE)
+                    .query(
+                            Parameter.text("to", "The page to go to after the login."),
+                            Parameter.text("token", "The token of the owner of 'slipway up', which replaces the form."))
                     .returns(200, "text/html")
-                    .by((api, request, path) -> done(api.page()
-                            .form(
-                                    200,
-                                    "",
-                                    "",
-                                    LoginRedirect.checked(
-                                            request.query().first("to").orElse(""))))),
+                    .by((api, request, path) -> api.byLink(request)),
             Route.of("sendLoginForm", "POST", "/login", Need.OPEN, "Logs in with that form.")
                     .follower(Follower.LOGIN)
                     .reads("application/x-www-form-urlencoded")
@@ -127,15 +125,38 @@ final class LoginApi {
         }
         return tokenIssuer
                 .byPassword(request, uid, form.first("password").orElse(""), Instant.MAX)
-                .<HttpResponse>thenApply(issued -> new HttpResponse.Full(
-                        303,
-                        Headers.of("Location", destination, "Cache-Control", "no-store", "Set-Cookie", cookie(issued)),
-                        new byte[0]))
+                .thenApply(issued -> loggedIn(issued, destination))
                 .exceptionally(failure -> errorPage(Failures.cause(failure), uid, destination));
     }
 
+    /** Shows the form, unless the link has the owner's token. The browser then gets an ordinary login. */
+    private CompletableFuture<HttpResponse> byLink(HttpRequest request) {
+        String destination = LoginRedirect.checked(request.query().first("to").orElse(""));
+        Optional<String> token = request.query().first("token");
+        return token.flatMap(tokenIssuer.sessions()::ofOwner)
+                .map(owner -> tokenIssuer
+                        .firstKey()
+                        .get()
+                        .thenApply(_ -> loggedIn(tokenIssuer.newToken(request, owner, Instant.MAX), destination)))
+                .orElseGet(() -> done(
+                        token.isEmpty()
+                                ? page().form(200, "", "", destination)
+                                : page().form(
+                                                401,
+                                                "This link is from an earlier start of the cluster.",
+                                                "",
+                                                destination)));
+    }
+
+    private HttpResponse loggedIn(Sessions.Issued issued, String destination) {
+        return new HttpResponse.Full(
+                303,
+                Headers.of("Location", destination, "Cache-Control", "no-store", "Set-Cookie", cookie(issued)),
+                new byte[0]);
+    }
+
     private LoginPage page() {
-        return new LoginPage(tokenIssuer.sessions().hasProvider());
+        return new LoginPage(tokenIssuer.sessions());
     }
 
     private HttpResponse errorPage(Throwable failure, String uid, String destination) {

@@ -1,5 +1,6 @@
 package io.slipway.access.http;
 
+import io.slipway.access.tokens.Sessions;
 import io.slipway.http.Headers;
 import io.slipway.http.HtmlPage;
 import io.slipway.http.HttpRequest;
@@ -13,8 +14,13 @@ import java.util.Map;
  * form ({@code Referer}), and {@link LoginRedirect} returns to it.
  *
  * @param sso whether it also offers single sign-on
+ * @param owner whether {@code slipway open} logs a browser in
  */
-record LoginPage(boolean sso) {
+record LoginPage(boolean sso, boolean owner) {
+    LoginPage(Sessions sessions) {
+        this(sessions.hasProvider(), sessions.hasOwner());
+    }
+
     private static final HtmlPage PAGE = HtmlPage.load(LoginPage.class, "login.html");
 
     /** Whether a browser requests a page. Programs, and scripts and images in pages, accept other types. */
@@ -48,6 +54,8 @@ record LoginPage(boolean sso) {
                         uid,
                         "sso",
                         sso ? "" : "hidden",
+                        "owner",
+                        owner ? "" : "hidden",
                         "query",
                         URLEncoder.encode(destination, StandardCharsets.UTF_8)));
         Headers headers = page.headers().with("Cache-Control", "no-store").with("Referrer-Policy", "same-origin");

@@ -209,7 +209,7 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
     }
 
     private HttpResponse form(AuthError error, String page) {
-        return new LoginPage(sso.provider().isPresent())
+        return new LoginPage(issuer.sessions())
                 .form(error.status(), "Single sign-on failed: " + error.getMessage() + ".", "", page);
     }
 

@@ -41,7 +41,8 @@ record Members(Directory directory, boolean logins) {
         for (Team.Member member : members) {
             if (!logins) {
                 throw ApiError.unprocessable("'" + member.name() + "' cannot be a member, because this cluster has no"
-                        + " logins; leave members out, or turn logins on ('slipway up --auth', or auth = true)");
+                        + " logins; leave members out, or turn logins on"
+                        + " ('slipway up' without --no-login, or auth = true)");
             }
             if (directory.accounts().user(member.name()).isEmpty()) {
                 throw ApiError.unprocessable("there is no user '" + member.name()

@@ -6,11 +6,13 @@ import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.SigningKey;
 import io.slipway.access.users.Trust;
 import io.slipway.access.users.User;
+import io.slipway.http.BearerToken;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,10 +27,13 @@ public final class Sessions {
     private final Clock clock;
     private final Duration life;
     private final Function<List<String>, List<Grant>> teamRoles;
+    private final Optional<BearerToken> owner;
+    private final String ownerId;
 
     /**
      * @param life how long a login is valid
      * @param teamRoles the roles that teams give to groups of the provider
+     * @param owner a token that acts as the first admin for as long as this process runs
      */
     public Sessions(
             Supplier<Accounts> accounts,
@@ -36,8 +41,11 @@ public final class Sessions {
             Ids ids,
             Clock clock,
             Duration life,
-            Function<List<String>, List<Grant>> teamRoles) {
+            Function<List<String>, List<Grant>> teamRoles,
+            Optional<BearerToken> owner) {
         this.teamRoles = teamRoles;
+        this.owner = owner;
+        this.ownerId = owner.map(_ -> ids.hex(16)).orElse("");
         this.accounts = accounts;
         this.tokens = tokens;
         this.ids = ids;
@@ -96,10 +104,28 @@ public final class Sessions {
     /** The user and claims of a token; empty if the token is not valid. */
     public Optional<Session> of(String text) {
         Accounts known = accounts.get();
-        return tokens.verify(text, known::key, clock.now())
+        return ownerClaims(text)
+                .or(() -> tokens.verify(text, known::key, clock.now()))
                 .flatMap(claims -> known.user(claims.uid())
                         .filter(user -> isValid(known, user, claims))
                         .map(user -> new Session(withGroups(user), claims)));
+    }
+
+    /** The user that the owner's token acts as; empty for any other token. */
+    public Optional<User> ofOwner(String text) {
+        return ownerClaims(text).flatMap(this::present);
+    }
+
+    /** Whether there is a token of an owner. */
+    public boolean hasOwner() {
+        return owner.isPresent();
+    }
+
+    private Optional<Claims> ownerClaims(String text) {
+        Instant now = clock.now().truncatedTo(ChronoUnit.SECONDS);
+        return owner.filter(token -> token.isSameAs(text))
+                .flatMap(_ -> accounts.get().localAdmins().min(Comparator.comparing(User::created)))
+                .map(admin -> new Claims(admin.uid(), ownerId, now, now.plus(life), admin.stamp()));
     }
 
     /** The current state of a token's user; empty once the token is no longer valid. Reads memory only. */

@@ -1,5 +1,7 @@
 package io.slipway.access.users;
 
+import io.slipway.access.permissions.Grant;
+import io.slipway.access.permissions.Role;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +75,12 @@ public final class Accounts {
         return users.values().stream().sorted(Comparator.comparing(User::uid)).toList();
     }
 
+    /** The admins who do not depend on single sign-on. */
+    public Stream<User> localAdmins() {
+        return users.values().stream()
+                .filter(user -> user.remote().isEmpty() && user.grants().contains(Grant.of(Role.ADMIN)));
+    }
+
     public Optional<ApiToken> token(String id) {
         return Optional.ofNullable(tokens.get(id));
     }
@@ -105,7 +114,8 @@ public final class Accounts {
         return Optional.ofNullable(signing);
     }
 
-    Map<String, Instant> revoked() {
+    /** The ids of revoked tokens, and when each would have expired. */
+    public Map<String, Instant> revoked() {
         return Map.copyOf(revoked);
     }
 

@@ -106,10 +106,16 @@ public final class AuthCore implements Core<AuthRecord> {
         return done(user, new AuthRecord.UserSet(user));
     }
 
-    /** Creates the first admin; returns false if there are users already. */
+    /**
+     * Creates the first admin; returns false if there are users already. The admin of a plain {@code slipway up} has no
+     * password, and so does not count against one who can log in.
+     */
     public Decision<AuthRecord, Void, Boolean> createFirst(User admin) {
         User.check(admin.uid(), admin.description());
-        return accounts.users().isEmpty() ? done(true, new AuthRecord.UserSet(admin)) : Decision.reply(false);
+        List<User> admins = accounts.localAdmins().toList();
+        boolean lockedOut = !admins.isEmpty() && admins.stream().noneMatch(User::canLogIn);
+        boolean first = accounts.users().isEmpty() || (lockedOut && admin.canLogIn());
+        return first ? done(true, new AuthRecord.UserSet(admin)) : Decision.reply(false);
     }
 
     /** @throws AuthError if the user does not exist, or for a key of a person or a password of a service account */
@@ -121,7 +127,7 @@ public final class AuthCore implements Core<AuthRecord> {
         if (user.remote().isPresent()) {
             throw AuthError.invalid("'" + uid + "' logs in by single sign-on; change the account at the provider");
         }
-        if (user.isService() ? change.passwordHash.isPresent() : change.publicKey.isPresent()) {
+        if (user.canLogIn() && (user.isService() ? change.passwordHash.isPresent() : change.publicKey.isPresent())) {
             throw AuthError.invalid(
                     user.isService()
                             ? "'" + uid + "' is a service account: it has a key instead of a password"
@@ -178,9 +184,7 @@ public final class AuthCore implements Core<AuthRecord> {
     /** Users of the provider do not count: an admin must be able to log in while it is down. */
     private void requireOtherAdmin(User user, List<Grant> remaining) {
         Predicate<List<Grant>> admin = grants -> grants.contains(Grant.of(Role.ADMIN));
-        boolean others = accounts.users().stream()
-                .filter(one -> one.remote().isEmpty())
-                .anyMatch(one -> !one.uid().equals(user.uid()) && admin.test(one.grants()));
+        boolean others = accounts.localAdmins().anyMatch(one -> !one.uid().equals(user.uid()));
         if (admin.test(user.grants()) && !admin.test(remaining) && !others) {
             throw new AuthError(
                     409,
@@ -241,6 +245,12 @@ public final class AuthCore implements Core<AuthRecord> {
         User changed = existing(uid).withStamp(stamp);
         return new Decision<>(
                 List.of(new AuthRecord.UserSet(changed), new AuthRecord.TokensRevoked(uid)), List.of(), changed);
+    }
+
+    Decision<AuthRecord, Void, User> endLogins(String uid, String stamp, boolean forGood) {
+        User user = existing(uid).withStamp(stamp);
+        User changed = forGood ? user.withoutCredentials() : user;
+        return done(changed, new AuthRecord.UserSet(changed));
     }
 
     /**

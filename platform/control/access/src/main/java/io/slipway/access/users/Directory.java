@@ -147,6 +147,11 @@ public final class Directory {
         return shell.submit((state, now) -> state.createFirst(admin(first, now)));
     }
 
+    /** The state of the whole log. Fails unless this master leads. */
+    public CompletableFuture<Accounts> current() {
+        return shell.submit((state, now) -> Decision.reply(state.accounts()));
+    }
+
     private User admin(First first, Instant now) {
         return new User(
                 first.uid(),
@@ -249,6 +254,12 @@ public final class Directory {
     public CompletableFuture<User> revokeAll(String uid) {
         String stamp = ids.hex(16);
         return shell.submit((state, now) -> state.revokeAll(uid, stamp));
+    }
+
+    /** Ends the logins of a user. With {@code forGood}, there are no new ones until an admin sets a password or key. */
+    public CompletableFuture<User> endLogins(String uid, boolean forGood) {
+        String stamp = ids.hex(16);
+        return shell.submit((state, now) -> state.endLogins(uid, stamp, forGood));
     }
 
     /** Creates a new signing key and starts to use it. */

@@ -71,11 +71,16 @@ public record Provider(
         return new Provider(issuer, clientId, clientSecret, authority, addresses, asked, roles, recheck, validFor, key);
     }
 
+    /** A copy with other roles for groups. */
+    public Provider withRoles(List<GroupRole> others) {
+        return new Provider(
+                issuer, clientId, clientSecret, authority, addresses, claims, others, recheck, validFor, key);
+    }
+
     Provider withoutRoles(PathId path) {
-        List<GroupRole> rest = roles.stream()
+        return withRoles(roles.stream()
                 .filter(role -> !role.grant().path().isWithin(path))
-                .toList();
-        return new Provider(issuer, clientId, clientSecret, authority, addresses, claims, rest, recheck, validFor, key);
+                .toList());
     }
 
     @Override

@@ -64,6 +64,11 @@ public record User(
         return !publicKey.isEmpty() || CiAccounts.teamOf(uid).isPresent();
     }
 
+    /** Whether it has a password or a key. */
+    public boolean canLogIn() {
+        return !passwordHash.isEmpty() || !publicKey.isEmpty();
+    }
+
     /** Changes with its description, roles, password or key. The stamp stands for the last two, which are secret. */
     public String version() {
         return Precondition.versionOf(List.of(description, stamp, grants).toString());
@@ -81,6 +86,10 @@ public record User(
 
     User withStamp(String other) {
         return new User(uid, description, passwordHash, publicKey, other, created, grants, remote);
+    }
+
+    User withoutCredentials() {
+        return new User(uid, description, "", "", stamp, created, grants, remote);
     }
 
     User withRemote(RemoteAccount other) {

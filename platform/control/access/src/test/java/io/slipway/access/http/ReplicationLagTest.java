@@ -49,8 +49,8 @@ class ReplicationLagTest {
     private final Passwords passwords = new Passwords(4);
     private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(true);
     private final ReplicationLag lag = new ReplicationLag(loop, () -> false, Optional::empty, () -> caughtUp);
-    private final Sessions sessions =
-            new Sessions(core::accounts, new Tokens(), ids, loop.clock(), Duration.ofDays(5), groups -> List.of());
+    private final Sessions sessions = new Sessions(
+            core::accounts, new Tokens(), ids, loop.clock(), Duration.ofDays(5), groups -> List.of(), Optional.empty());
     private final Audit audit = new Audit((kind, fields) -> {}, TestDoor.PATHS);
     private final TokenIssuer tokenIssuer = new TokenIssuer(
             new Login(core::accounts, passwords, Runnable::run, loop.clock(), metrics, lag.awaited()),

@@ -49,8 +49,9 @@ import org.slf4j.LoggerFactory;
 public final class CosmosHandler implements HttpHandler {
     /** The paths at the front door. {@code /service/...} is only for calls within this process. */
     public static final Component COMPONENT = Component.of("packages", "/package", "/capabilities", "/cosmos")
-            .passes(Route.passed(
-                    "GET", "/package/locks|files/{sha256}", Need.OPEN, "lock files, and files of imported bundles"))
+            .passes(Route.passed("GET", "/package/locks/{sha256}", Need.OPEN, "lock files"))
+            .passes(Route.passed("GET", "/package/files/{sha256}", Need.VIEW, "files of imported bundles")
+                    .shows(Shows.NO_DEFINITIONS))
             .passes(Route.passed(
                     "GET", "/package/runtimes", Need.OPEN, "the list of Java runtimes in imported bundles"))
             .passes(Route.passed("PUT", "/package/files/{sha256}", Need.OPERATE, "importing a bundle: its files"))

@@ -70,11 +70,11 @@ function Review({ definition, sections, before, options, spec, plan }) {
     { name: 'Yours', cell: field => html`<${Value} of=${value(options, field)} kind="ok" />` },
   ];
   const lines = [...plan?.changedOptions ?? [], ...plan?.changes ?? []];
-  const { auth, tls } = session.get().about.features;
+  const { auth, task_tokens: taskTokens } = session.get().about.features;
   const needsToken = spec && appsOf(spec).some(app => app.labels?.SLIPWAY_SERVICE_PLANS && !app.env?.SLIPWAY_TOKEN
     && !app.env?.SLIPWAY_ACCOUNT_TOKEN);
   return html`
-    ${auth && !tls && needsToken && html`
+    ${auth && !taskTokens && needsToken && html`
       <${Note} kind="bad">
         It cannot start on this cluster. Its nodes find each other through the API, and with logins tasks only get a token for
         that with TLS. Set <code>tls-folder</code> on all nodes, or use a cluster without logins. If the package has

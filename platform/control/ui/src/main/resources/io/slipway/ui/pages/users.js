@@ -164,7 +164,7 @@ export function Page({ parts: [id] }) {
       <${Card}>
         <${Empty}>
           This cluster has no login: everybody who reaches it has full access. To require one,
-          set <code>auth = true</code> in master.conf, or start with <code>slipway up --auth</code>.
+          set <code>auth = true</code> in master.conf, or start <code>slipway up</code> without <code>--no-login</code>.
         <//>
       <//>`}`;
 }

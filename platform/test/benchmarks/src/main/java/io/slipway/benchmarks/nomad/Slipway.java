@@ -34,7 +34,7 @@ record Slipway(String launcher) implements Contender {
 
     @Override
     public List<String> single(Path folder) {
-        return List.of(launcher, "up", "--home", folder.resolve("home").toString(), "--stop-tasks");
+        return List.of(launcher, "up", "--home", folder.resolve("home").toString(), "--stop-tasks", "--no-login");
     }
 
     @Override

@@ -53,6 +53,7 @@ final class BenchmarkCluster implements AutoCloseable {
                         "--home",
                         folder.resolve("home").toString(),
                         "--stop-tasks",
+                        "--no-login",
                         "--resources",
                         resources)
                 .redirectErrorStream(true)

@@ -64,7 +64,7 @@ final class AccountKind extends ObjectKind {
     @Override
     Json wanted(Declared object, Json present) {
         if (!cluster.hasLogins()) {
-            throw object.wrong("this cluster has no logins; start it with 'slipway up --auth', or set auth = true");
+            throw object.wrong("this cluster has no logins; start 'slipway up' without --no-login, or set auth = true");
         }
         List<String> roles = new ArrayList<>();
         for (String written : object.json().get("roles").texts()) {

@@ -29,7 +29,7 @@ final class TrustKind extends ObjectKind {
     @Override
     Json wanted(Declared object, Json present) {
         if (!cluster.hasLogins()) {
-            throw object.wrong("this cluster has no logins; start it with 'slipway up --auth', or set auth = true");
+            throw object.wrong("this cluster has no logins; start 'slipway up' without --no-login, or set auth = true");
         }
         Json file = Defaults.added(object.json(), "DeclaredTrust");
         return only(file, FIELDS).with("lifetime", file.get("lifetime"));

@@ -194,6 +194,7 @@ public final class SparkBenchmark {
                         "--home",
                         home.toString(),
                         "--stop-tasks",
+                        "--no-login",
                         "--resources",
                         "cpus:4;mem:8192;disk:20000"));
         Path note = home.resolve("up.json");
