@@ -40,7 +40,8 @@ public final class DnsKeys {
                     "dns-clients",
                     "a network such as 203.0.113.0/24",
                     text -> address(text, NETWORK, 32, 128),
-                    "Networks that may send DNS queries, beside this machine and private networks.")
+                    "Networks that may look up any name, as nodes and containers may. Other private networks only get"
+                            + " the cluster's names.")
             .or("")
             .list();
 

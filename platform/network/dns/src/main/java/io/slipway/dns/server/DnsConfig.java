@@ -8,7 +8,7 @@ import java.util.List;
  * @param addresses where it may listen, the preferred one first
  * @param port the preferred one; 0 for any
  * @param upstream the servers for other names, each {@code address} or {@code address#port}; empty for this machine's
- * @param clients networks that may ask, beside private ones
+ * @param clients networks that may ask for any name, as the cluster's machines may
  * @param trusted domains whose names may have any address
  */
 public record DnsConfig(

@@ -38,12 +38,14 @@ final class Responder {
     private final ReplyCache others;
     private final List<Networks.Network> clients;
     private final InetAddress own;
+    private final Members members;
 
     Responder(DnsConfig config, Zones zones, List<Path> resolvConf, InetSocketAddress own, Clock clock) {
         this.zones = zones;
         this.others = new ReplyCache(new Upstream(config, resolvConf, own, clock)::ask, clock);
         this.clients = Networks.parse(config.clients());
         this.own = own.getAddress();
+        this.members = new Members(zones.tasks(), own.getAddress(), clock);
     }
 
     /** Never fails; no bytes if there is to be no response. */
@@ -92,14 +94,26 @@ final class Responder {
         return seen.ofGroup(question, client)
                 .thenCompose(inGroup ->
                         inGroup.isEmpty() && forwards && query.getHeader().getFlag(Flags.RD)
-                                ? others.answer(question)
+                                ? forward(question, client)
                                 : CompletableFuture.completedFuture(inGroup.orElse(Reply.error(Rcode.REFUSED))));
     }
 
+    /** Other machines of a private network only get the cluster's own names. */
+    private CompletableFuture<Reply> forward(Record question, InetAddress client) {
+        return client.isLoopbackAddress() || isListed(client)
+                ? others.answer(question)
+                : members.include(client)
+                        .thenCompose(member -> member
+                                ? others.answer(question)
+                                : CompletableFuture.completedFuture(Reply.error(Rcode.REFUSED)));
+    }
+
+    private boolean isListed(InetAddress client) {
+        return client.equals(own) || clients.stream().anyMatch(network -> network.contains(client));
+    }
+
     private int problem(Message query, InetAddress client) {
-        if (!Networks.isPrivate(client)
-                && !client.equals(own)
-                && clients.stream().noneMatch(network -> network.contains(client))) {
+        if (!Networks.isPrivate(client) && !isListed(client)) {
             return Rcode.REFUSED;
         }
         if (query.getHeader().getOpcode() != Opcode.QUERY) {

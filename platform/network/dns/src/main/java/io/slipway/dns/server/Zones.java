@@ -61,6 +61,11 @@ final class Zones {
         return new Zones(replaced.apply(tasks), new VipNames(remote, remote, client -> replaced.apply(group)), clock);
     }
 
+    /** The names of tasks and nodes. */
+    Names tasks() {
+        return tasks;
+    }
+
     static boolean contain(Name name) {
         return originIn(TASKS, name) != null || originIn(VIPS, name) != null || name.subdomain(PROBE);
     }

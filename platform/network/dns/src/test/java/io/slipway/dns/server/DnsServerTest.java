@@ -238,6 +238,24 @@ class DnsServerTest {
                 Clock.system());
     }
 
+    /** The agents have 10.0.0.0 to 10.0.1.99, and the master has fd00::1. */
+    @ParameterizedTest
+    @CsvSource({"10.0.1.99,true", "fd00::1,true", "203.0.113.127,true", "10.0.1.100,false", "fd00::5e1f,false"})
+    void forwardsOnlyForTheClusterAndListedNetworks(String client, boolean forwarded) throws IOException {
+        Responder responder = new Responder(
+                config(0),
+                new Zones(Names.of(directory), VipNames.NONE, Clock.system()),
+                List.of(),
+                server.address(),
+                Clock.system());
+        byte[] response = responder
+                .respond(query("www.example.test", Type.A).toWire(), InetAddress.getByName(client), false)
+                .join();
+
+        assertThat(new Message(response).getRcode()).isEqualTo(forwarded ? Rcode.NOERROR : Rcode.REFUSED);
+        assertThat(askedUpstream.contains("www.example.test.")).isEqualTo(forwarded);
+    }
+
     @ParameterizedTest
     @CsvSource({"172.17.0.2,NOERROR", "203.0.113.127,NOERROR", "203.0.113.128,REFUSED", "2001:db8::1,REFUSED"})
     void servesOnlyPrivateAndListedNetworks(String client, String code) throws IOException {
